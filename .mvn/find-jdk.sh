@@ -3,8 +3,9 @@
 #
 #   find-jdk.sh [tool]     tool: the program that must be in its bin directory, javac unless told otherwise
 #
-# What the user points at comes first: JAVA_HOME, then the java on PATH. Among the rest an exact 25 is taken before anything
-# newer. Versions are read from each JDK's release file, for starting a JVM to ask it would cost more than all of this.
+# JAVA_HOME comes first. Otherwise a JDK 25, with which Holdfast is tested, is taken before a newer one, even if that is the java on PATH:
+# an upgrade of the system changes that java without anybody's choice. Among several of 25, or several newer ones, the java on PATH wins.
+# Versions are read from each JDK's release file, for starting a JVM to ask it would cost more than all of this.
 # HOLDFAST_JDKS_UNDER names a directory to look under in place of the machine's root, for images and tests.
 set -u
 wanted=25
@@ -46,11 +47,16 @@ consider() { # home: sets $oldest to it if it is recent enough and older than th
 
 HOME=${HOME:-/nonexistent}
 take_if_recent "${JAVA_HOME:-}"
-java=$(command -v java) && java=$(readlink -f "$java" 2>/dev/null) && take_if_recent "${java%/bin/java}"
+oldest=
+java=$(command -v java) && java=$(readlink -f "$java" 2>/dev/null) && consider "${java%/bin/java}"
+on_path=$oldest
+if [ -n "$on_path" ] && [ "$oldest_version" -eq $wanted ]; then
+  echo "$on_path"
+  exit 0
+fi
 
 # Where packages, tools and get-jdk.sh put them.
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast
-oldest=
 for home in "$under"/usr/lib/jvm/* "$under"/usr/java/* "$under"/usr/local/lib/jvm/* \
   "$under"/opt/* "$under"/opt/java/* "$under"/opt/jdk/* \
   "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* "$HOME"/.asdf/installs/java/* \
@@ -71,6 +77,7 @@ $listed
 END
 fi
 if [ -n "$oldest" ]; then
+  [ "$oldest_version" -eq $wanted ] || oldest=${on_path:-$oldest}
   echo "$oldest"
   exit 0
 fi

@@ -32,6 +32,7 @@ public final class RepeatedWork implements Runnable {
 
   private final String name;
   private final Turn turn;
+  private final boolean isOptional;
   private int failures;
   private long failedNanos;
   private long loggedNanos = System.nanoTime() - LOG_EVERY_NANOS;
@@ -46,13 +47,27 @@ public final class RepeatedWork implements Runnable {
 
   /// @param name of the work and its thread, for people
   public RepeatedWork(String name, Turn turn) {
+    this(name, turn, false);
+  }
+
+  private RepeatedWork(String name, Turn turn, boolean isOptional) {
     this.name = name;
     this.turn = turn;
+    this.isOptional = isOptional;
   }
 
   /// Starts a thread that does the work while `open` is true. An interrupt ends only a turn.
   public static Thread start(String name, BooleanSupplier open, Turn turn) {
     Thread thread = thread(name, open, turn);
+    thread.start();
+    return thread;
+  }
+
+  /// As [#start], for work that only saves resources. Its failures are logged as warnings, and it
+  /// is never among the [#failing] work.
+  public static Thread startOptional(String name, BooleanSupplier open, Turn turn) {
+    RepeatedWork work = new RepeatedWork(name, turn, true);
+    Thread thread = new DaemonThreads(name).newThread(() -> work.runWhile(open));
     thread.start();
     return thread;
   }
@@ -105,14 +120,18 @@ public final class RepeatedWork implements Runnable {
     long pause = now - failedNanos;
     failures = failures == 0 || pause > 2 * REMEMBERED_NANOS ? 1 : failures + 1;
     failedNanos = now;
-    if (failures >= LASTING) {
+    if (failures >= LASTING && !isOptional) {
       reason = failure.toString();
       failingUntilNanos = now + Math.max(REMEMBERED_NANOS, 2 * pause);
       FAILING.add(this);
     }
     if (now - loggedNanos >= LOG_EVERY_NANOS) {
       loggedNanos = now;
-      log.error("{} failed and is repeated", name, failure);
+      if (isOptional) {
+        log.warn("{} failed and is repeated; the service does not depend on it", name, failure);
+      } else {
+        log.error("{} failed and is repeated", name, failure);
+      }
     }
   }
 

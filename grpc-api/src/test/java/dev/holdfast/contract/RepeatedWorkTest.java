@@ -55,6 +55,20 @@ class RepeatedWorkTest {
   }
 
   @Test
+  void optionalWorkNeverCountsAsFailing() throws InterruptedException {
+    RepeatedWork.startOptional(
+            "saving memory",
+            () -> turns.get() < 5,
+            () -> {
+              throw new IllegalArgumentException("turn " + turns.incrementAndGet());
+            })
+        .join();
+
+    assertThat(turns).hasValue(5);
+    assertThat(RepeatedWork.failing()).isEmpty();
+  }
+
+  @Test
   void endsWhenItsThreadIsInterrupted() {
     RepeatedWork work =
         new RepeatedWork(

@@ -48,6 +48,17 @@ class FindJdkTest {
   }
 
   @Test
+  void takesANewerJavaOnThePathOnlyIfTheTestedReleaseIsMissing() throws Exception {
+    jdk("opt/jdk-26", "26.0.1");
+    var newest = jdk("usr/lib/jvm/default", "27");
+    var finder = finder().with("PATH", newest.resolve("bin") + ":" + pathWithoutJdk());
+    assertThat(finder.run().out().strip()).isEqualTo(newest.toString());
+
+    var tested = jdk("opt/jdk-25", "25.0.3");
+    assertThat(finder.run().out().strip()).isEqualTo(tested.toString());
+  }
+
+  @Test
   void prefersTheLongTermReleaseToANewerOne() throws Exception {
     jdk("opt/jdk-26", "26.0.1");
     jdk("usr/lib/jvm/old", "21.0.2");

@@ -44,6 +44,7 @@ final class G1Heap {
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
   private final int configuredLeastFree = option(MIN_FREE);
   private final int configuredMostFree = option(MAX_FREE);
+  private final int initiatingOccupancy = initiatingOccupancyPercent();
   private final GarbageCollectorMXBean concurrent;
 
   /// The size before the heap was last shrunk, or 0 once a load has got that size back.
@@ -57,6 +58,8 @@ final class G1Heap {
   }
 
   /// Empty with another collector, or if the user has configured periodic collections.
+  ///
+  /// @throws IllegalArgumentException if this JVM lacks one of the options
   static Optional<G1Heap> ofThisJvm() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .filter(collector -> collector.getName().equals("G1 Concurrent GC"))
@@ -111,7 +114,7 @@ final class G1Heap {
   /// heap, G1 would mark the whole store after every young collection.
   void sizeForRest() {
     cyclesAtRest = cycles();
-    keepFree(100 - option("InitiatingHeapOccupancyPercent") + MARGIN_PERCENT);
+    keepFree(100 - initiatingOccupancy + MARGIN_PERCENT);
   }
 
   /// Lets the first cycle of a load restore the size that the last load needed. G1 would otherwise
@@ -143,6 +146,15 @@ final class G1Heap {
 
   private static long usedBytes() {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+
+  /// JDK 27 has renamed the option, and a running JVM does not find an option by its alias.
+  private int initiatingOccupancyPercent() {
+    try {
+      return option("G1IHOP");
+    } catch (IllegalArgumentException _) {
+      return option("InitiatingHeapOccupancyPercent");
+    }
   }
 
   private int option(String name) {

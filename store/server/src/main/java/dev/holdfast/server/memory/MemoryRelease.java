@@ -36,9 +36,17 @@ public final class MemoryRelease {
   ///
   /// @param dropCaches runs before the heap is shrunk
   public static void start(Runnable dropCaches) {
-    G1Heap.ofThisJvm()
-        .map(heap -> new MemoryRelease(heap, dropCaches))
-        .ifPresent(release -> RepeatedWork.start("releasing memory", () -> true, release::check));
+    try {
+      G1Heap.ofThisJvm()
+          .map(heap -> new MemoryRelease(heap, dropCaches))
+          .ifPresent(release ->
+              RepeatedWork.startOptional("releasing memory", () -> true, release::check));
+    } catch (IllegalArgumentException missingOption) {
+      log.warn(
+          "The node will not return memory when it is idle, because Java {} lacks an option: {}. Set JAVA_HOME to a JDK 25, with which Holdfast is tested",
+          Runtime.version(),
+          missingOption.getMessage());
+    }
   }
 
   private void check() throws InterruptedException {
