@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
 import dev.holdfast.server.config.InvalidConfigException;
@@ -14,6 +15,8 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +28,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /// Goal: BIND's `dnstap-read` and `fstrm_capture` read what a node writes, and no file or reader
 /// holds up an answer.
@@ -134,11 +138,70 @@ class DnstapTest {
     assertThat(read(file).getLast()).contains("last.example");
   }
 
+  private void rotate(String method) throws Exception {
+    Path settings =
+        Files.writeString(
+            directory.resolve("logrotate.conf"),
+            "\"%s\" {\nrotate 9\n%s\n}\n".formatted(directory.resolve("tap"), method));
+    Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-------"));
+    Program.Result result =
+        Program.of("logrotate", "--force", "--state", "state", settings.toString())
+            .in(directory)
+            .runWithSeparateErrors();
+    assertThat(result.exitCode()).as(result.errors()).isZero();
+  }
+
+  @Test
+  void eachFileThatLogrotateKeepsHasTheQueriesOfItsPeriod() throws Exception {
+    Path file = directory.resolve("tap");
+    List<String> methods = List.of("nocreate", "copytruncate", "create 640", "copytruncate");
+    try (RunningNode node = start(TestNodeFile.single().with("dnstap.file", file))) {
+      for (int period = 0; period <= methods.size(); period++) {
+        if (period > 0) {
+          rotate(methods.get(period - 1));
+        }
+        ask(node, "period" + period + ".example.", 1);
+        awaitMetric(node, "written_total", 2L * (period + 1));
+      }
+      assertThat(metric(node, "lost_total")).isZero();
+    }
+    for (int age = 0; age <= methods.size(); age++) {
+      String name = "period" + (methods.size() - age);
+      assertThat(read(age == 0 ? file : directory.resolve("tap." + age)))
+          .hasSize(2)
+          .allMatch(line -> line.contains(name));
+    }
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-r-----");
+  }
+
+  @Test
+  void sendsQueriesAndUpdatesToATcpCollectorThatStartsLater() throws Exception {
+    String port = Integer.toString(FreePorts.next());
+    try (RunningNode node = start(TestNodeFile.single().with("dnstap.tcp", "127.0.0.1:" + port));
+        ChildProcess reader = capture("collected", List.of("-a", "127.0.0.1", "-p", port))) {
+      awaitMetric(node, "disconnected", 0);
+      ask(node, "api.example.", 1);
+      awaitMetric(node, "written_total", 2);
+      SimpleResolver client = new SimpleResolver(node.config().self().dns().toSocketAddress());
+      client.setTimeout(TestTimeouts.WAIT);
+      client.send(new Update(Name.fromString("example.")));
+      awaitCaptured(reader, "collected", 4);
+    }
+    assertThat(read(directory.resolve("collected")))
+        .map(line -> line.split(" ", -1)[2])
+        .containsExactly("AQ", "AR", "UQ", "UR");
+  }
+
   private ChildProcess capture(String file) throws IOException {
-    return Program.of("fstrm_capture", "-t", "protobuf:dnstap.Dnstap", "-u", "socket", "-w", file)
-        .in(directory)
-        .discardOutput()
-        .start();
+    return capture(file, List.of("-u", "socket"));
+  }
+
+  private ChildProcess capture(String file, List<String> listen) throws IOException {
+    List<String> command =
+        new ArrayList<>(List.of("fstrm_capture", "-t", "protobuf:dnstap.Dnstap", "-w", file));
+    command.addAll(listen);
+    return Program.of(command).in(directory).discardOutput().start();
   }
 
   /// The reader flushes its file at SIGHUP.
@@ -200,7 +263,11 @@ class DnstapTest {
             file.with("dnstap.socket", "s".repeat(101)),
             "set dnstap.file too",
             file.with("dnstap.socket", "b").with("dnstap.max_size", "1MiB"),
-            "set dnstap.file or dnstap.socket too",
+            "dnstap.tcp: is set, and so is dnstap.socket",
+            file.with("dnstap.socket", "b").with("dnstap.tcp", "127.0.0.1:6000"),
+            "dnstap.tcp: 'collector' is not a host and port",
+            file.with("dnstap.tcp", "collector"),
+            "set dnstap.file, dnstap.socket or dnstap.tcp too",
             file.with("dnstap.one_in", 5))
         .forEach((message, wrong) ->
             assertThatThrownBy(() -> wrong.load(directory))

@@ -44,7 +44,7 @@ record ServiceUser(String name, Path owned) {
       Program.Result result = Program.of(command).discardOutput().runWithSeparateErrors();
       if (result.exitCode() != 0) {
         throw CommandException.usage(
-            ("%1$s%nThe node runs as the user %2$s, the owner of %3$s. Let it read the file:"
+            ("%1$s%nThe node runs as the user %2$s, the owner of %3$s. Give it access:"
                     + " chown %2$s FILE")
                 .formatted(result.errors().strip(), name, owned));
       }

@@ -3,6 +3,7 @@ package dev.holdfast.dns.dnstap;
 import com.google.protobuf.CodedOutputStream;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.traffic.DnsExchange;
+import dev.holdfast.dns.update.UpdateHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
@@ -34,6 +35,8 @@ record DnstapEncoder(String identity, String version) {
   // The values of its enumerations.
   private static final int AUTH_QUERY = 1;
   private static final int AUTH_RESPONSE = 2;
+  private static final int UPDATE_QUERY = 13;
+  private static final int UPDATE_RESPONSE = 14;
   private static final int INET = 1;
   private static final int INET6 = 2;
   private static final int UDP = 1;
@@ -48,18 +51,22 @@ record DnstapEncoder(String identity, String version) {
 
   byte[] query(DnsExchange exchange) throws IOException {
     return envelope(out -> {
-      writeCommon(AUTH_QUERY, exchange, out);
+      writeCommon(isUpdate(exchange) ? UPDATE_QUERY : AUTH_QUERY, exchange, out);
       out.writeByteArray(QUERY_MESSAGE, exchange.request());
     });
   }
 
   byte[] response(DnsExchange exchange, Reply.Message response) throws IOException {
     return envelope(out -> {
-      writeCommon(AUTH_RESPONSE, exchange, out);
+      writeCommon(isUpdate(exchange) ? UPDATE_RESPONSE : AUTH_RESPONSE, exchange, out);
       out.writeUInt64(RESPONSE_TIME_SEC, exchange.repliedAt().getEpochSecond());
       out.writeFixed32(RESPONSE_TIME_NSEC, exchange.repliedAt().getNano());
       out.writeByteArray(RESPONSE_MESSAGE, response.octets());
     });
+  }
+
+  private static boolean isUpdate(DnsExchange exchange) {
+    return UpdateHandler.isUpdate(exchange.request());
   }
 
   private static void writeCommon(int type, DnsExchange exchange, CodedOutputStream out)

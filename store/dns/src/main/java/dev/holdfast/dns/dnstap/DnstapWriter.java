@@ -111,7 +111,7 @@ public final class DnstapWriter implements AutoCloseable {
       if (System.nanoTime() - nextLogNanos >= 0) {
         nextLogNanos = System.nanoTime() + LOG_INTERVAL.toNanos();
         LOG.warn(
-            "Cannot write dnstap to {}: {}. Messages are lost until it works again; check the path, its permissions, and the reader or the disk",
+            "Cannot write dnstap to {}: {}. Messages are lost until it works again; check the path or address, the permissions, and the reader or the disk",
             output,
             failed.toString());
       }

@@ -26,7 +26,7 @@ public final class DnstapMeter {
             "holdfast.dnstap.disconnected",
             () -> writer.filter(it -> !it.isConnected()).isPresent() ? 1 : 0)
         .description(
-            "1 if the node cannot open its dnstap file or has no reader at its dnstap socket, and otherwise 0")
+            "1 if the node cannot open its dnstap file or has no reader at its dnstap socket or TCP address, and otherwise 0")
         .register(registry);
   }
 }
