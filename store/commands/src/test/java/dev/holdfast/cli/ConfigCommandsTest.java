@@ -146,6 +146,32 @@ class ConfigCommandsTest {
   }
 
   @Test
+  void checkReportsADnstapPathThatTheNodeCannotUse() throws IOException {
+    Files.writeString(directory.resolve("notes"), "not dnstap");
+    Map<String, String> causes =
+        Map.of(
+            "file: missing/tap", "dnstap.file: there is no directory %s/missing;",
+            "file: notes", "dnstap.file: %s/notes exists and is not a dnstap file;",
+            "file: .", "dnstap.file: %s exists and is not a dnstap file;",
+            "socket: notes", "dnstap.socket: %s/notes is not a socket;");
+    for (Map.Entry<String, String> wrong : causes.entrySet()) {
+      String file = file(FILE + "dnstap: {" + wrong.getKey() + "}\n");
+      Cli check = Cli.run("config", "check", "--config", file);
+      assertThat(check.exitCode()).isEqualTo(2);
+      assertThat(check.err()).startsWith(file + ":6: " + wrong.getValue().formatted(directory));
+    }
+
+    for (String usable : List.of("tap", "data/tap")) {
+      Cli.run("config", "check", "--config", file(FILE + "dnstap: {file: " + usable + "}\n"))
+          .succeeded();
+    }
+    Cli later = Cli.run("config", "check", "--config", file(FILE + "dnstap: {socket: s}\n"));
+    assertThat(later.exitCode()).isZero();
+    assertThat(later.err()).contains("does not exist", "until a reader creates it");
+    assertThat(directory.toFile().list()).containsExactlyInAnyOrder("n1.yaml", "notes");
+  }
+
+  @Test
   void showPrintsEachValueWithItsSource() throws IOException {
     String file = file(FILE);
     Cli run = Cli.run("config", "show", "--config", file, "--set", "dns.threads=2");

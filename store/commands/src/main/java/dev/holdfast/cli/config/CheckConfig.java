@@ -7,7 +7,12 @@ import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.server.Node;
+import dev.holdfast.server.config.EffectiveConfig;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.server.config.Setting;
+import dev.holdfast.server.config.TrafficConfig;
+import java.nio.file.Files;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -21,7 +26,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Checks a node's configuration, and lists every error with its location.",
       "The exit code is 2 if there are errors. If there are none, the command also checks the"
-          + " certificates and the GeoIP database that the configuration names. It starts no node"
+          + " certificates, the GeoIP database and the dnstap path that the configuration names. It starts no node"
           + " and changes no directory.",
       "If you run it as root, it repeats the check as the owner of the data directory,"
           + " because the node runs as that user."
@@ -38,7 +43,8 @@ final class CheckConfig implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeConfig config = options.load().config();
+    EffectiveConfig effective = options.load();
+    NodeConfig config = effective.config();
     Node.checkFiles(config);
     try {
       config.keys().secret();
@@ -52,6 +58,7 @@ final class CheckConfig implements Callable<Integer> {
         .ifPresent(problem -> {
           throw CommandException.usage("dns.places: " + problem);
         });
+    checkDnstap(effective);
     ServiceUser user = ServiceUser.of(config.dataDirectory());
     if (user.seesLess()) {
       user.run(spec.root().commandLine().getParseResult().originalArgs());
@@ -73,5 +80,25 @@ final class CheckConfig implements Callable<Integer> {
                   .collect(Collectors.joining(", ")));
     }
     return ExitCode.DONE.code();
+  }
+
+  private void checkDnstap(EffectiveConfig effective) {
+    TrafficConfig traffic = effective.config().traffic();
+    Map<String, String> reasons = traffic.unusablePaths(effective.config().dataDirectory());
+    for (Setting setting : effective.settings()) {
+      if (reasons.containsKey(setting.key())) {
+        throw CommandException.usage(
+            "%s: %s: %s".formatted(setting.origin(), setting.key(), reasons.get(setting.key())));
+      }
+    }
+    traffic
+        .dnstapSocket()
+        .filter(Files::notExists)
+        .ifPresent(socket ->
+            spec.commandLine()
+                .getErr()
+                .printf(
+                    "The dnstap socket %s does not exist. The node drops its dnstap messages until a reader creates it.%n",
+                    socket));
   }
 }

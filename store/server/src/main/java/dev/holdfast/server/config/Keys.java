@@ -418,7 +418,12 @@ final class Keys {
       optional(
           "dnstap.socket",
           ValueTypes.PATH,
-          "The Unix socket of a program that reads dnstap. Set either this key or `dnstap.file`.");
+          "The Unix socket of a program that reads dnstap. Set only one of `dnstap.file`, `dnstap.socket` and `dnstap.tcp`.");
+  static final Key<HostPort> DNSTAP_TCP =
+      optional(
+          "dnstap.tcp",
+          ValueTypes.ADDRESS,
+          "The host and port of a [collector](../tasks/traffic.md#to-a-tcp-collector) that reads dnstap over TCP, without encryption.");
   static final Key<Integer> DNSTAP_ONE_IN =
       key(
           "dnstap.one_in",
