@@ -30,7 +30,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/// Sends messages to secondaries over UDP.
+/// Sends messages to secondaries, over UDP wherever that is enough.
 public final class SecondaryClient {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -63,7 +63,7 @@ public final class SecondaryClient {
     message.getHeader().setOpcode(Opcode.NOTIFY);
     message.getHeader().unsetFlag(Flags.RD);
     message.getHeader().setFlag(Flags.AA);
-    return send(message, secondary);
+    return send(message, secondary, new SimpleResolver(secondary.address()));
   }
 
   /// The SOA record that a secondary answers.
@@ -73,12 +73,33 @@ public final class SecondaryClient {
 
   /// Asks the secondary for the SOA of `zone`, with signatures if the nodes sign the zone.
   CompletionStage<AnsweredSoa> soa(Zone zone, SecondaryAddress secondary) {
+    return soa(zone, secondary, new SimpleResolver(secondary.address()));
+  }
+
+  /// Knot refuses every query for a catalog over UDP, so a refused query is repeated over TCP. If
+  /// that fails too, the refusal is the result.
+  CompletionStage<AnsweredSoa> catalogSoa(Zone zone, SecondaryAddress secondary) {
+    return soa(zone, secondary)
+        .exceptionallyCompose(failure -> {
+          if (!isRefusal(failure)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          SimpleResolver tcp = new SimpleResolver(secondary.address());
+          tcp.setTCP(true);
+          return soa(zone, secondary, tcp)
+              .exceptionallyCompose(_ -> CompletableFuture.failedFuture(failure));
+        });
+  }
+
+  private CompletionStage<AnsweredSoa> soa(
+      Zone zone, SecondaryAddress secondary, SimpleResolver resolver) {
     Message query = Message.newQuery(question(zone.name()));
     query.getHeader().unsetFlag(Flags.RD);
     if (zone.signing().isPresent()) {
       query.addRecord(new OPTRecord(UDP_OCTETS, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
     }
-    return send(query, secondary).thenApply(response -> soa(response.getSection(Section.ANSWER)));
+    return send(query, secondary, resolver)
+        .thenApply(response -> soa(response.getSection(Section.ANSWER)));
   }
 
   private static AnsweredSoa soa(List<Record> answer) {
@@ -98,13 +119,13 @@ public final class SecondaryClient {
     return Record.newRecord(DnsjavaRecords.name(zone), Type.SOA, DClass.IN);
   }
 
-  private CompletionStage<Message> send(Message message, SecondaryAddress secondary) {
+  private CompletionStage<Message> send(
+      Message message, SecondaryAddress secondary, SimpleResolver resolver) {
     if (secondary.address().isUnresolved()) {
       return CompletableFuture.failedFuture(
           new IllegalStateException(
               "the host %s is unknown".formatted(secondary.address().getHostString())));
     }
-    SimpleResolver resolver = new SimpleResolver(secondary.address());
     if (secondary.key().isPresent()) {
       Optional<Token> key = secondary.key().flatMap(keys::find);
       if (key.isEmpty()) {

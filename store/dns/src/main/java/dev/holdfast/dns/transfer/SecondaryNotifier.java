@@ -209,7 +209,11 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
     if (ask) {
       entry.asked = now;
-      client.soa(zone, entry.address).whenComplete((soa, failure) -> answered(entry, soa, failure));
+      var query =
+          catalogLimit.apply(zone.name()).isPresent()
+              ? client.catalogSoa(zone, entry.address)
+              : client.soa(zone, entry.address);
+      query.whenComplete((soa, failure) -> answered(entry, soa, failure));
     }
   }
 
