@@ -48,7 +48,7 @@ ASSUME Without \subseteq
       "overtaken names replanned", "return is free", "undo refunds",
       "second pool leaves", "departure keeps delay",
       "give-back ends mark", "replacement is free", "drain spares working",
-      "drain leaves one", "drain is no failure", "regions borrow",
+      "drain leaves one", "drain is no failure", "regions borrow", "private pools stay",
       "new names count", "apex goes last", "empty stage waits",
       "alias follows at once", "alias has variants", "alias refuses nothing",
       "drift has conditions" }
@@ -446,6 +446,9 @@ DrainIsNoFailure == "drain is no failure" \notin Without
 
 \* The clients of a dead region get a healthy one.
 RegionsBorrow == "regions borrow" \notin Without
+
+\* Clients whose own pools are public borrow no pool with a private address.
+PrivatePoolsStay == "private pools stay" \notin Without
 
 \* A new name counts as a change if a wildcard has answered for it.
 NewNamesCount == "new names count" \notin Without

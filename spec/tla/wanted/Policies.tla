@@ -278,6 +278,10 @@ ClosesIfDead ==
     IsAtRest /\ IsUndrained /\ Least = 0 /\ IsPermitted /\ Policy(wanted) = "fail-closed" /\ ~HasRules(wanted) =>
         (Members(wanted) \subseteq Dead => IsClosed)
 
+(* A client whose own pools are public must never get a private address.   *)
+PrivateStaysInside ==
+    \A c \in Clients : AllIn(Pools(wanted, c)) \cap Private(wanted) = {} => answer[c] \cap Private(wanted) = {}
+
 (* The wildcard must not answer for a name that has failed closed.         *)
 ClosedNameExists == IsClosed => AllIn(Served) = {}
 

@@ -35,6 +35,7 @@ Definitions ==
     @@ "one spare"         :> Record("fail-open", <<{1, 2, 3}, {4}>>)
     @@ "two spares"        :> Record("fail-open", <<{1}, {2, 3}>>)
     @@ "regions"           :> Regional("fail-open")
+    @@ "split-horizon"     :> Regional("fail-open")
     @@ "keep-last"         :> Record("keep-last", <<{1, 2}, {3}>>)
     @@ "keep-last wide"    :> Record("keep-last", <<{1, 2, 3}>>)
     @@ "keep-last regions" :> Regional("keep-last")
@@ -57,6 +58,15 @@ AllPools(definition) == Pools(definition, "others") \o Pools(definition, "europe
 MembersByDefinition  == TLCEval([definition \in DOMAIN Definitions |-> AllIn(AllPools(definition))])
 Members(definition)  == MembersByDefinition[definition]
 Values(definition)   == Members(definition) \cup OwnValues(definition)
+
+(* The addresses that stand for private ones, such as 10.0.0.1.            *)
+Private(definition) == IF definition = "split-horizon" THEN {3} ELSE {}
+
+(* The pools of all rules that may answer a client.                        *)
+Borrowable(definition, client) ==
+    IF PrivatePoolsStay /\ Private(definition) # {} /\ AllIn(Pools(definition, client)) \cap Private(definition) = {}
+    THEN SelectSeq(AllPools(definition), LAMBDA pool : pool \cap Private(definition) = {})
+    ELSE AllPools(definition)
 
 (* The answer while everything is healthy.                                 *)
 Whole(definition) == [client \in Clients |-> Pools(definition, client)[1]]
@@ -99,7 +109,7 @@ a ++ b == CHOOSE choice \in {IF first.addresses # {} THEN first ELSE b : first \
 Steps(definition, client, working, unknown, drained, previous) ==
     LET policy == Policy(definition)
         own    == Pools(definition, client)
-        all    == IF RegionsBorrow THEN own \o AllPools(definition) ELSE own
+        all    == IF RegionsBorrow THEN own \o Borrowable(definition, client) ELSE own
         last   == (previous \cap Values(definition)) \ drained
 
         Healthy(pool)   == (pool \cap working) \ drained

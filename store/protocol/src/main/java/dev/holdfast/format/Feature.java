@@ -172,7 +172,11 @@ public enum Feature {
 
   /// A health check can have expected statuses and text, headers, a timeout and other addresses,
   /// and can skip the verification of TLS.
-  PROBE_OPTIONS(9);
+  PROBE_OPTIONS(9),
+
+  /// Neither a failover nor an ALIAS gives the private addresses of one rule to the clients of a
+  /// public one.
+  PRIVATE_ADDRESSES(9);
 
   private final int format;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A block of addresses (RFC 4632, RFC 4291), e.g. `192.0.2.0/24` or `2001:db8::/32`.
 ///
@@ -18,6 +19,12 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
   private static final List<Pattern> ZEROS =
       IntStream.rangeClosed(2, 8)
           .mapToObj(groups -> Pattern.compile("(^|:)0(:0){%d}(:|$)".formatted(groups - 1)))
+          .toList();
+
+  /// The networks of RFC 1918, RFC 6598 and RFC 4193, which the Internet does not route.
+  private static final List<Network> PRIVATE =
+      Stream.of("10.0.0.0/8", "100.64.0.0/10", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7")
+          .map(Network::of)
           .toList();
 
   private static final Comparator<Network> ORDER =
@@ -63,6 +70,11 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
       throw new IllegalArgumentException(
           "'%s' is no network: %s".formatted(text, problem.getMessage()), problem);
     }
+  }
+
+  /// Whether a value of an A or AAAA record is a private address, such as 10.0.0.1.
+  public static boolean isPrivate(RecordType type, Rdata value) {
+    return type.isAddress() && PRIVATE.stream().anyMatch(it -> it.holds(value));
   }
 
   /// The network with a prefix of this length that holds `address`.

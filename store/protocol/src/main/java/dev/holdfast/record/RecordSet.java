@@ -190,6 +190,11 @@ public record RecordSet(
     return variant(number == 0 ? 0 : conditions().indexOf(others.get(number - 1)) + 1);
   }
 
+  /// Whether the default rule has a [private address][Network#isPrivate].
+  public boolean hasPrivateAddress() {
+    return rdata.stream().anyMatch(it -> Network.isPrivate(type, it));
+  }
+
   /// The default rule and the variants as sets of their own, by number.
   public List<RecordSet> split() {
     return hasVariants()

@@ -68,6 +68,9 @@ final class FormatStory {
     if (has(Feature.ATOMIC_PLANS)) {
       new AtomicPlansStory(this).run();
     }
+    if (has(Feature.PRIVATE_ADDRESSES)) {
+      new PrivateAddressesStory(this).run();
+    }
     freezes();
     leftOpen();
     if (format >= 2) {

@@ -45,6 +45,7 @@ final class AliasLookup {
   private final Zones zones;
   private final Facts facts;
   private final int mostFromOutside;
+  private final boolean keepsPrivate;
   private final Map<Visit, Found> visited = new HashMap<>();
 
   AliasLookup(State state, Facts facts) {
@@ -53,6 +54,7 @@ final class AliasLookup {
         state.has(Feature.FAIL_OVER_ROOM)
             ? Limits.ADDRESSES_OF_OUTSIDE_TARGET
             : Limits.FOUND_ADDRESSES;
+    this.keepsPrivate = state.has(Feature.PRIVATE_ADDRESSES);
     this.facts = facts;
   }
 
@@ -139,6 +141,9 @@ final class AliasLookup {
             down.addAll(deadTargets.contains(target) ? set.answered() : found.down());
           });
     }
+    if (keepsPrivate && lendsPrivateAddress(cname, ends)) {
+      return Found.nothing(Where.STORE);
+    }
     if (ends.size() <= 1) {
       return new Found(Where.STORE, ends.values().stream().findFirst(), down);
     }
@@ -154,5 +159,13 @@ final class AliasLookup {
     List<RecordSet> parts =
         cname.split().stream().map(part -> union.apply(part.answered()).orElse(all)).toList();
     return new Found(Where.STORE, Optional.of(RecordSet.joined(parts, cname.conditions())), down);
+  }
+
+  /// No variant can be empty, so one whose targets lack this family gets the addresses of the
+  /// others. If only an internal target has an AAAA record, all clients would get that record.
+  private static boolean lendsPrivateAddress(RecordSet cname, Map<Rdata, RecordSet> ends) {
+    return cname.split().stream()
+            .anyMatch(it -> it.answered().stream().noneMatch(ends::containsKey))
+        && ends.values().stream().anyMatch(RecordSet::hasPrivateAddress);
   }
 }

@@ -22,11 +22,14 @@ public final class Selection {
 
   private final Optional<RecordSet> previous;
   private final boolean hasVerdicts;
+  private final boolean keepsPrivate;
 
   /// @param hasVerdicts whether the format has stored verdicts
-  Selection(Optional<RecordSet> previous, boolean hasVerdicts) {
+  /// @param keepsPrivate whether the format keeps private addresses from public rules
+  Selection(Optional<RecordSet> previous, boolean hasVerdicts, boolean keepsPrivate) {
     this.previous = previous;
     this.hasVerdicts = hasVerdicts;
+    this.keepsPrivate = keepsPrivate;
   }
 
   /// The answer under assumed facts; empty if the record fails closed. [Backends] describes the
@@ -36,7 +39,7 @@ public final class Selection {
       Map<Rdata, Fact> facts,
       Optional<RecordSet> previous,
       Predicate<Rdata> isTrusted) {
-    return new Selection(previous, true)
+    return new Selection(previous, true, true)
         .select(new Backends(set, facts, isTrusted, Fact.Drained.NO))
         .answer();
   }
@@ -106,7 +109,7 @@ public final class Selection {
   }
 
   private Steps.Chosen steps(Backends backends, int variant) {
-    return new Steps(backends, variant, previous, hasVerdicts).select();
+    return new Steps(backends, variant, previous, hasVerdicts, keepsPrivate).select();
   }
 
   private static boolean has(Steps.Chosen chosen, Predicate<Rdata> test) {

@@ -12,6 +12,7 @@ import static dev.holdfast.wanted.SelectionStep.OTHER_POOL;
 import static dev.holdfast.wanted.SelectionStep.OWN_VALUES;
 import static dev.holdfast.wanted.SelectionStep.POOLS_OUT_OF_USE;
 
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.wanted.FailurePolicy.Action;
@@ -36,9 +37,16 @@ final class Steps {
   private final List<Pool> own;
   private final Optional<RecordSet> previous;
   private final boolean hasVerdicts;
+  private final boolean keepsPrivate;
 
   /// @param hasVerdicts whether the format has stored verdicts
-  Steps(Backends backends, int variant, Optional<RecordSet> previous, boolean hasVerdicts) {
+  /// @param keepsPrivate whether the format keeps private addresses from public rules
+  Steps(
+      Backends backends,
+      int variant,
+      Optional<RecordSet> previous,
+      boolean hasVerdicts,
+      boolean keepsPrivate) {
     this.backends = backends;
     this.set = backends.set();
     this.policy = set.policy().action();
@@ -46,6 +54,7 @@ final class Steps {
     this.own = set.poolsOf(variant);
     this.previous = previous;
     this.hasVerdicts = hasVerdicts;
+    this.keepsPrivate = keepsPrivate;
   }
 
   /// The list in `docs/explanations/failover.md`.
@@ -108,7 +117,19 @@ final class Steps {
   private Optional<RecordSet> otherPool() {
     boolean mayBorrow =
         policy == Action.FAIL_OPEN || policy == Action.FAIL_CLOSED || arePoolsOutOfUse();
-    return mayBorrow ? first(set.allPools(), this::ifEnough) : Optional.empty();
+    return mayBorrow ? first(borrowable(), this::ifEnough) : Optional.empty();
+  }
+
+  /// The pools of all rules that may answer these clients. Clients whose own pools are public get
+  /// no private address: they could not reach it, and split-horizon must not reveal it.
+  private List<Pool> borrowable() {
+    return keepsPrivate && own.stream().noneMatch(this::hasPrivateAddress)
+        ? set.allPools().stream().filter(pool -> !hasPrivateAddress(pool)).toList()
+        : set.allPools();
+  }
+
+  private boolean hasPrivateAddress(Pool pool) {
+    return pool.members().stream().anyMatch(it -> Network.isPrivate(set.type(), it.value()));
   }
 
   private Optional<RecordSet> keepLast() {
@@ -122,7 +143,7 @@ final class Steps {
     }
     return set.rules().isEmpty()
         ? Optional.of(new Chosen(FAIL_CLOSED, Optional.empty()))
-        : step(FAIL_CLOSED, first(set.allPools(), backends::healthyPart));
+        : step(FAIL_CLOSED, first(borrowable(), backends::healthyPart));
   }
 
   private Optional<RecordSet> ownValues() {
@@ -136,7 +157,7 @@ final class Steps {
     Function<Pool, Optional<RecordSet>> partlyHealthy =
         pool -> backends.healthyPart(pool).flatMap(_ -> backends.wholePool(pool));
     return first(own, partlyHealthy)
-        .or(() -> first(set.allPools(), partlyHealthy))
+        .or(() -> first(borrowable(), partlyHealthy))
         .or(() -> first(own, backends::wholePool))
         .or(backends::ownValues);
   }
