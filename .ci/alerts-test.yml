@@ -578,6 +578,28 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'holdfast_config_reload_failed{instance="n1"}', values: '0x8 1x1 0x60'}
+      - {series: 'holdfast_config_reload_failed{instance="n2"}', values: '1x70'}
+      - {series: 'holdfast_config_keys_pending_restart{instance="n1"}', values: '2x70'}
+      - {series: 'holdfast_config_keys_pending_restart{instance="n2"}', values: '0x40 1x30'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: HoldfastReloadFailed
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations:
+              summary: 'n2 has refused its configuration file'
+              runbook: runbook.md#HoldfastReloadFailed
+      - eval_time: 65m
+        alertname: HoldfastRestartPending
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations:
+              summary: 'n1 needs a restart to apply its configuration file'
+              runbook: runbook.md#HoldfastRestartPending
+
+  - interval: 1m
+    input_series:
       - {series: 'holdfast_dns_private_zone_warnings{instance="n1"}', values: '0x40'}
       - {series: 'holdfast_dns_private_zone_warnings{instance="n2"}', values: '1x40'}
       - {series: 'holdfast_dns_private_zones{instance="n1"}', values: '1x35 2x5'}

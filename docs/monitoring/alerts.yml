@@ -124,6 +124,22 @@ groups:
           summary: '{{ $labels.instance }} could not write a snapshot'
           runbook: runbook.md#HoldfastSnapshotFailed
 
+      - alert: HoldfastReloadFailed
+        expr: holdfast_config_reload_failed == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has refused its configuration file'
+          runbook: runbook.md#HoldfastReloadFailed
+
+      - alert: HoldfastRestartPending
+        expr: holdfast_config_keys_pending_restart > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} needs a restart to apply its configuration file'
+          runbook: runbook.md#HoldfastRestartPending
+
       - alert: HoldfastJournalFailing
         expr: holdfast_journal_failing == 1
         for: 2m

@@ -1,5 +1,6 @@
 # The configuration of this node. Check it with 'holdfast config check --config /etc/holdfast/node.yaml' and start the node with
 # 'systemctl enable --now holdfast'. All settings: docs/reference/configuration.md.
+# 'systemctl reload holdfast' applies changed secondaries, private zones, internal networks and proxies.
 cluster: main
 node: n1
 data: /var/lib/holdfast/data

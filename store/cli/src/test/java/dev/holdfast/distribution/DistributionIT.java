@@ -121,7 +121,7 @@ class DistributionIT {
         .isDirectoryContaining("glob:**/holdfast.aot")
         .isDirectoryContaining("glob:**/commands.aot");
     assertThat(originOfMain(unpacked)).isEqualTo("shared objects file");
-    assertNodeUsesItsOwnCacheAndResizesItsHeap(unpacked);
+    assertNodeUsesItsOwnCacheResizesItsHeapAndReloads(unpacked);
     assertRunsOnTheSimplestProcessor(unpacked);
     assertPackageNeedsOnlyTheSmallerCaches(unpacked);
 
@@ -135,8 +135,10 @@ class DistributionIT {
     assertThat(originOfMain(copy)).startsWith("file:");
   }
 
-  private void assertNodeUsesItsOwnCacheAndResizesItsHeap(Path distribution) throws Exception {
-    var config = TestNodeFile.single().write(Files.createDirectory(elsewhere.resolve("node")));
+  private void assertNodeUsesItsOwnCacheResizesItsHeapAndReloads(Path distribution)
+      throws Exception {
+    var file = TestNodeFile.single();
+    var config = file.write(Files.createDirectory(elsewhere.resolve("node")));
     var command = distribution.resolve("bin/holdfast").toString();
     try (var node =
         Program.of(command, "node", "--config", config.toString(), "--set", "log.level=info")
@@ -150,6 +152,13 @@ class DistributionIT {
       assertThat(node.printed())
           .contains("dev.holdfast.server.Node source: shared objects file", "has resized its heap")
           .doesNotContain("PlannerLoop source: shared objects file", "Pause Full");
+
+      file.withTransfers().write(config.getParent());
+      node.signal("HUP");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> !node.isAlive() || node.printed().contains("Reloaded the configuration"));
+      assertThat(node.printed()).contains("Reloaded the configuration; changed: dns.transfer_to");
     }
   }
 

@@ -15,7 +15,6 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
-import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.Replica;
@@ -30,10 +29,12 @@ import dev.holdfast.server.call.FailureInterceptor;
 import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RateLimiter;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.config.DnsLimits;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.MemberConfig;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.server.config.Reload;
 import dev.holdfast.server.console.Console;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
@@ -67,10 +68,13 @@ import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.refresh.Retirer;
+import dev.holdfast.server.reload.ClientViews;
+import dev.holdfast.server.reload.RunningConfig;
 import dev.holdfast.server.service.Services;
 import dev.holdfast.server.signing.KeyManager;
 import dev.holdfast.server.signing.NodeKeys;
 import dev.holdfast.server.tracing.Tracing;
+import dev.holdfast.server.transfer.CatalogZone;
 import dev.holdfast.server.transfer.CatchUp;
 import dev.holdfast.server.transfer.Secondaries;
 import dev.holdfast.server.transfer.TransferRules;
@@ -122,7 +126,10 @@ public final class Node implements AutoCloseable {
 
   private static final Duration GEO_IP_POLL_INTERVAL = Duration.ofSeconds(2);
 
+  /// The configuration at the start. Reloadable settings must come from [#running].
   private final NodeConfig config;
+
+  private final RunningConfig running;
   private final OwnAddresses addresses;
   private final PortShares shares;
   private final GeoIpFile places;
@@ -134,6 +141,7 @@ public final class Node implements AutoCloseable {
   private Node(NodeConfig config, OwnAddresses addresses) {
     this.addresses = addresses;
     this.config = config;
+    this.running = new RunningConfig(config);
     this.shares = PortShares.of(config);
     this.places = GeoIpFile.of(config.dns().places());
   }
@@ -189,7 +197,7 @@ public final class Node implements AutoCloseable {
     ZoneHistory history =
         new ZoneHistory(
             Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CHANGED_NAME,
-            config.dns().transfers()::hasSecondaries);
+            apex -> running.get().dns().transfers().hasSecondaries(apex));
     BackendHistory backends = new BackendHistory();
     LostPlanners lostPlanners = new LostPlanners();
     Journal journal = closing.add(new Journal(Journal.Options.of(config)));
@@ -240,21 +248,30 @@ public final class Node implements AutoCloseable {
     JournalMeter.bind(journal, journalCopy, metrics.registry());
     journalCopy.start();
     RateLimit rateLimit = config.dns().limits().rateLimit();
-    Supplier<Zones> zones = Secondaries.zones(config, replica);
+    Optional<CatalogZone> catalog = config.dns().transfers().catalog().map(CatalogZone::new);
+    Supplier<Zones> zones = Secondaries.zones(catalog, replica);
     Optional<TrafficLists> traffic =
         config.traffic().lists()
             ? Optional.of(new TrafficLists(zones, System::nanoTime))
             : Optional.empty();
     DnsMeter queries = new DnsMeter(metrics.registry(), rateLimit, samplers(traffic, metrics));
-    PrivateZones privateZones = config.dns().clients().privateZones();
-    ZoneViews views = new ZoneViews(zones, privateZones, config.dns().transfers().catalog());
+    ClientViews views =
+        new ClientViews(
+            config,
+            zones,
+            history,
+            () -> catalog.ifPresent(it -> it.renew(replica.durable().state())));
+    PrivateZoneMonitor privateZones =
+        closing.add(
+            PrivateZoneMonitor.start(() -> clients().privateZones(), views, metrics.registry()));
+    running.bind(metrics.registry());
     NodeKeys keys = new NodeKeys(config.keys(), replica);
     SigningMeter.bind(keys.signer(), replica, metrics.registry());
     RollOutMeter.bind(replica, metrics);
     ExpiryMonitor expiries = new ExpiryMonitor(config, nodeTls.tls(), replica, peers);
     ExpiryMeter.bind(expiries, metrics);
     SecondaryNotifier secondaries =
-        closing.add(Secondaries.notifier(config, addresses.dns(), replica, zones, keys::tsigKey));
+        closing.add(Secondaries.notifier(running, addresses.dns(), replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
     UpdateReports updateReports = new UpdateReports(replica.clock()::now);
     // The readiness needs the services, and exists before any port takes calls.
@@ -289,13 +306,14 @@ public final class Node implements AutoCloseable {
             traffic,
             () -> readinessOfServices.join().answersDns(),
             config.dns().transfers().catalog(),
-            closing.add(PrivateZoneMonitor.start(privateZones, views, metrics.registry())),
+            privateZones,
+            running,
             keys::secret,
             places,
-            () -> config.dns().clients());
+            this::clients);
     Services services = Services.on(dependencies);
     closing.add(
-        new KeyManager(config, replica, keys, dependencies::askMembers, secondaries::secondaries));
+        new KeyManager(running, replica, keys, dependencies::askMembers, secondaries::secondaries));
     NodeReadiness readiness =
         new NodeReadiness(
                 replica::standing, services::upToDate, replica::durable, config, System::nanoTime)
@@ -306,10 +324,24 @@ public final class Node implements AutoCloseable {
     Authentication authentication = authentication(nodeTls, replica, expiries.callers());
     Optional<DnsServerTls> dnsTls = dnsTls(nodeTls, authentication);
     DnsUpdates updates = updates(dependencies, services, keys::tsigKey, metrics);
-    closing.add(
-        dns(
-            replica, views, services, updates, history, dnsTls, readiness, rateLimit, queries,
-            keys));
+    DnsServer dns =
+        closing.add(
+            dns(
+                replica,
+                views.get(),
+                services,
+                updates,
+                history,
+                dnsTls,
+                readiness,
+                rateLimit,
+                queries,
+                keys));
+    running.onChange(next -> {
+      views.reconfigure(next, dns);
+      privateZones.reconfigure();
+      Secondaries.reconfigure(secondaries, next);
+    });
     AccessInterceptor gate = gate(nodeTls, replica, authentication);
     List<ServerInterceptor> interceptors =
         interceptors(replica, peers, calls, tracing, new CallerInterceptor(authentication), gate);
@@ -333,6 +365,10 @@ public final class Node implements AutoCloseable {
     closing.add(new LeadershipTransfer(replica, LEADERSHIP_TRANSFER_TIMEOUT));
     addresses.remember();
     logAddresses();
+  }
+
+  private DnsClients clients() {
+    return running.get().dns().clients();
   }
 
   /// Starts the output of dnstap, and returns the factory of the answering threads' samplers.
@@ -406,7 +442,7 @@ public final class Node implements AutoCloseable {
                     Optional.of(config.node()),
                     limits.cookies(),
                     places,
-                    () -> config.dns().clients().internalNetworks()))
+                    () -> clients().internalNetworks()))
             .rateLimit(rateLimit)
             .updates(updates)
             .transfers(
@@ -414,12 +450,13 @@ public final class Node implements AutoCloseable {
                     new TsigVerifier(keys),
                     readiness::answersDns,
                     new TransferRules(
-                        config.dns().transfers().to(),
+                        () -> running.get().dns().transfers().to(),
                         () -> replica.applied().state(),
                         new CatchUp(services::upToDate, replica::durable)),
                     history,
                     nodeKeys.signer()))
             .proxies(config.dns().clients().proxies())
+            .identity(config.dns().identity().resolved(config.node(), "Holdfast " + Version.TEXT))
             .tls(tls)
             .build(),
         views,
@@ -451,7 +488,7 @@ public final class Node implements AutoCloseable {
             config.dns().localUpdates()
                 && client.address().isLoopbackAddress()
                 && !replica.applied().state().access().enabled(),
-        config.dns().clients().privateZones(),
+        () -> clients().privateZones(),
         new UpdateTransaction(
             services::upToDate,
             replica::durable,
@@ -542,6 +579,11 @@ public final class Node implements AutoCloseable {
   /// check.
   void updateReadiness() {
     updateReadiness.run();
+  }
+
+  /// Applies the result of reading the configuration again, and reports it.
+  public void reload(Reload reload) {
+    running.apply(reload);
   }
 
   /// Returns memory to the operating system after each load. The node must be alone in its process.

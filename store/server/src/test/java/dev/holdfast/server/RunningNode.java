@@ -10,6 +10,7 @@ import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.server.config.Reload;
 import dev.holdfast.testing.Elections;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.tls.ReloadingTls;
@@ -162,6 +163,10 @@ public final class RunningNode implements AutoCloseable {
 
   public NodeConfig config() {
     return config;
+  }
+
+  void reload(Reload reload) {
+    node.reload(reload);
   }
 
   String id() {

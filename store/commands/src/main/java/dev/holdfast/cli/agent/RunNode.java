@@ -5,8 +5,10 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.log.Logging;
+import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.replica.LowPriority;
 import dev.holdfast.server.Node;
+import dev.holdfast.server.config.ConfigLoader;
 import dev.holdfast.server.config.NodeConfig;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,7 +17,11 @@ import picocli.CommandLine.Mixin;
 /// Runs one node.
 @Command(
     name = "node",
-    description = "Runs one node of a cluster until it is stopped.",
+    description = {
+      "Runs one node of a cluster until it is stopped.",
+      "At SIGHUP, the node reloads its secondaries, private zones, internal networks and proxies"
+          + " from the configuration file."
+    },
     footer = {
       "  holdfast node --config node-1.yaml",
       "  holdfast node --config node-1.yaml --set dns.threads=2",
@@ -39,13 +45,23 @@ public final class RunNode implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeConfig read = options.load().config();
+    // A SIGHUP after the file was read must not get lost, even if the node is still starting.
+    Hangup hangup = Hangup.listen();
+    ConfigLoader loader = options.loader();
+    NodeConfig read = loader.config();
     Logging.apply(read.log());
-    // A signal during the start just ends the process: the data on disk is consistent at any
+    // SIGTERM during the start just ends the process: the data on disk is consistent at any
     // moment.
     Node node = start(read);
     LowPriority.lowerMarking();
     node.releaseMemoryAtRest();
+    RepeatedWork.start(
+        "reloading the configuration",
+        () -> true,
+        () -> {
+          hangup.await();
+          node.reload(loader.reload());
+        });
     UntilTerminated.run(() -> {
       try (node) {
         node.awaitClosed();

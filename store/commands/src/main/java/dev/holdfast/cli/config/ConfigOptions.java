@@ -1,12 +1,14 @@
 package dev.holdfast.cli.config;
 
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.server.config.ConfigLoader;
 import dev.holdfast.server.config.ConfigSources;
 import dev.holdfast.server.config.EffectiveConfig;
 import dev.holdfast.server.config.InvalidConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /// Options that select a node's configuration.
@@ -30,8 +32,17 @@ public final class ConfigOptions {
 
   /// The configuration from file, environment and options.
   public EffectiveConfig load() {
+    return read(EffectiveConfig::load);
+  }
+
+  /// Like [#load], for a node that reads its configuration again later.
+  public ConfigLoader loader() {
+    return read(ConfigLoader::new);
+  }
+
+  private <T> T read(Function<ConfigSources, T> reader) {
     try {
-      return EffectiveConfig.load(new ConfigSources(file, System.getenv(), flags));
+      return reader.apply(new ConfigSources(file, System.getenv(), flags));
     } catch (InvalidConfigException invalid) {
       throw CommandException.usage(invalid.getMessage());
     }

@@ -106,8 +106,11 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
   }
 
-  public SecondaryNotifier start() {
-    thread.start();
+  /// Starts the thread, unless it has been started before.
+  public synchronized SecondaryNotifier start() {
+    if (thread.getState() == Thread.State.NEW) {
+      thread.start();
+    }
     return this;
   }
 

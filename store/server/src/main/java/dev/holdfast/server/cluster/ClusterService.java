@@ -28,6 +28,7 @@ import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.journal.JournalCopy;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.read.Reads;
+import dev.holdfast.server.reload.RunningConfig;
 import dev.holdfast.server.translation.control.FreezeMessages;
 import dev.holdfast.server.translation.zone.SecondaryMessages;
 import dev.holdfast.server.update.UpdateReports;
@@ -60,6 +61,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
       Journal journal,
       JournalCopy journalCopy,
       PrivateZoneMonitor privateZones,
+      RunningConfig config,
       UpdateReports updates,
       Supplier<List<Secondary>> secondaries,
       Supplier<Map<String, Long>> dnsReplies,
@@ -121,6 +123,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
     if (CallerInterceptor.identity() instanceof Identity.Node
         || Permissions.mayRead(state, CallerInterceptor.name(), Area.store())) {
       node.privateZones().addTo(status);
+      node.config().addTo(status);
       status.addAllSecondaryDifferences(SecondaryMessages.lasting(node.secondaries().get()));
     }
     replica

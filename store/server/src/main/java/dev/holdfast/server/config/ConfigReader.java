@@ -107,7 +107,8 @@ final class ConfigReader {
         TransferConfig.of(values),
         values.get(Keys.DNS_LOCAL_UPDATES),
         values.find(Keys.DNS_PLACES),
-        DnsClients.of(values));
+        DnsClients.of(values),
+        IdentityConfig.of(values));
   }
 
   private NodeConfig.Limits limits() {

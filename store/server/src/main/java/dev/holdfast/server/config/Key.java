@@ -11,8 +11,14 @@ import java.util.Optional;
 /// @param standard the default, as one would write it; empty where the key is required or has no
 ///   default
 /// @param meaning in one line, for people
+/// @param reloadable whether a running node takes a new value at a reload
 record Key<T>(
-    String name, ValueType<T> kind, boolean required, Optional<String> standard, String meaning) {
+    String name,
+    ValueType<T> kind,
+    boolean required,
+    Optional<String> standard,
+    String meaning,
+    boolean reloadable) {
 
   static final String PREFIX = "HOLDFAST_";
 

@@ -16,6 +16,11 @@ public record KeyDescription(String name, String standard, String form, String m
   }
 
   private static KeyDescription of(Key<?> key) {
-    return new KeyDescription(key.name(), key.standardText(), key.kind().form(), key.meaning());
+    return new KeyDescription(
+        key.name(),
+        key.standardText(),
+        key.kind().form(),
+        key.meaning()
+            + (key.reloadable() ? " A [reload](configuration.md#reload) applies a change." : ""));
   }
 }

@@ -216,6 +216,18 @@ final class Keys {
           ValueTypes.ADDRESS,
           "The address for DNS over TLS, whose standard port is 853. It uses the"
               + " certificate in `tls.certificate`.");
+  static final Key<Optional<String>> DNS_IDENTITY =
+      key(
+          "dns.identity",
+          IdentityConfig.TEXT,
+          "off",
+          "The answer to the [query](dns.md#identity-and-version) `CH TXT id.server` or `hostname.bind`. `auto` is the id of the node.");
+  static final Key<Optional<String>> DNS_VERSION =
+      key(
+          "dns.version",
+          IdentityConfig.TEXT,
+          "off",
+          "The answer to the [query](dns.md#identity-and-version) `CH TXT version.bind` or `version.server`. `auto` is `Holdfast` and the number of the release.");
   static final Key<Path> DNS_PLACES =
       optional(
           "dns.places",
@@ -268,23 +280,23 @@ final class Keys {
               + " accepted. Without this file, the node uses a random secret.");
 
   static final Key<List<DnsClients.PrivateZone>> DNS_PRIVATE_ZONES =
-      optional(
+      reloadable(
           "dns.private_zones",
           ValueTypes.list(ValueTypes.PRIVATE_ZONE),
           "The [private zones](../tasks/split-horizon.md#make-a-zone-private), each with the networks of its clients (split-horizon DNS). For all other clients, the zone does not exist. List the same zones on all nodes.");
   static final Key<List<Network>> DNS_INTERNAL_NETWORKS =
-      optional(
+      reloadable(
           "dns.internal_networks",
           ValueTypes.list(ValueTypes.NETWORK),
           "The [internal networks](../tasks/split-horizon.md#give-a-name-an-internal-answer). The node believes an EDNS Client Subnet within them only from a sender within them. List the same networks on all nodes.");
   static final Key<List<Network>> DNS_PROXIES =
-      optional(
+      reloadable(
           "dns.proxies",
           ValueTypes.list(ValueTypes.NETWORK),
-          "The networks of [proxies](dns.md#proxies), which must state the address of each client with the PROXY protocol 2. The node ignores their other requests.");
+          "The networks of [proxies](dns.md#proxies), which must state the address of each client with the PROXY protocol, version 1 or 2. The node ignores their other requests.");
 
   static final Key<List<ForZone<Network>>> DNS_TRANSFER_TO =
-      optional(
+      reloadable(
           "dns.transfer_to",
           ValueTypes.list(ValueTypes.forZone(ValueTypes.NETWORK)),
           "The networks that may [transfer zones](../tasks/transfers.md) by AXFR or"
@@ -299,7 +311,7 @@ final class Keys {
               + " key from this machine, as long as access control is disabled.");
 
   static final Key<List<ForZone<KeyedAddress>>> DNS_NOTIFY =
-      optional(
+      reloadable(
           "dns.notify",
           ValueTypes.list(ValueTypes.forZone(ValueTypes.KEYED_ADDRESS)),
           "The secondary servers that get a NOTIFY message when a zone changes. An entry"
@@ -489,15 +501,20 @@ final class Keys {
   private Keys() {}
 
   private static <T> Key<T> required(String name, ValueType<T> kind, String meaning) {
-    return added(new Key<>(name, kind, true, Optional.empty(), meaning));
+    return added(new Key<>(name, kind, true, Optional.empty(), meaning, false));
   }
 
   private static <T> Key<T> optional(String name, ValueType<T> kind, String meaning) {
-    return added(new Key<>(name, kind, false, Optional.empty(), meaning));
+    return added(new Key<>(name, kind, false, Optional.empty(), meaning, false));
+  }
+
+  /// An optional key that a running node takes at a reload. Its users must follow `RunningConfig`.
+  private static <T> Key<T> reloadable(String name, ValueType<T> kind, String meaning) {
+    return added(new Key<>(name, kind, false, Optional.empty(), meaning, true));
   }
 
   private static <T> Key<T> key(String name, ValueType<T> kind, String standard, String meaning) {
-    return added(new Key<>(name, kind, false, Optional.of(standard), meaning));
+    return added(new Key<>(name, kind, false, Optional.of(standard), meaning, false));
   }
 
   private static <T> Key<T> added(Key<T> key) {

@@ -97,7 +97,8 @@ public record NodeConfig(
       TransferConfig transfers,
       boolean localUpdates,
       Optional<Path> places,
-      DnsClients clients) {
+      DnsClients clients,
+      IdentityConfig identity) {
 
     /// With the standard limits, and without secondaries.
     public Dns(Optional<Duration> maxAge, Duration startWait, int threads, Optional<HostPort> tls) {
@@ -110,7 +111,8 @@ public record NodeConfig(
           TransferConfig.NONE,
           false,
           Optional.empty(),
-          DnsClients.UNRESTRICTED);
+          DnsClients.UNRESTRICTED,
+          IdentityConfig.HIDDEN);
     }
   }
 

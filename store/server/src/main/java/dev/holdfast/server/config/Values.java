@@ -34,7 +34,22 @@ final class Values {
     given.forEach(this::add);
   }
 
-  static Values of(ConfigSources sources, List<Problem> problems) {
+  /// Merges `sources`, and checks the values and the rules between them.
+  ///
+  /// @throws InvalidConfigException with all errors, if there are any
+  static Values checked(ConfigSources sources) {
+    List<Problem> problems = new ArrayList<>();
+    Values values = of(sources, problems);
+    if (values.complete()) {
+      new ConfigRules(values).check();
+    }
+    if (!problems.isEmpty()) {
+      throw new InvalidConfigException(problems);
+    }
+    return values;
+  }
+
+  private static Values of(ConfigSources sources, List<Problem> problems) {
     Path directory = Path.of("").toAbsolutePath();
     YamlFile file = YamlFile.read(sources.file(), problems);
     List<RawValue> given = new ArrayList<>(file.given());
@@ -61,6 +76,16 @@ final class Values {
       throw new InvalidConfigException(problems);
     }
     return values;
+  }
+
+  /// These values, with those of `other` for the keys that need no restart.
+  Values withReloadableOf(Values other) {
+    List<RawValue> given =
+        Stream.concat(
+                holding.values().stream().filter(it -> !it.key().reloadable()),
+                other.holding.values().stream().filter(it -> it.key().reloadable()))
+            .toList();
+    return new Values(file, given, directory, new ArrayList<>());
   }
 
   /// Whether the file could be read; only then can keys be missing.

@@ -83,6 +83,7 @@ public final class Overview {
             .setPartial(!viewer.seesAll());
     if (viewer.seesAll()) {
       PrivateZoneConcerns.add(members, concerns);
+      ReloadConcerns.add(members, concerns);
       SecondaryConcerns.add(members, viewer.now(), concerns);
       List<AuditEntry> newestFirst =
           List.copyOf(viewer.state().audit().entries().values()).reversed();

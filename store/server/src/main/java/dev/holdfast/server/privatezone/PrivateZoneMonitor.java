@@ -11,7 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,42 +23,50 @@ public final class PrivateZoneMonitor implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final int EXAMPLES = 5;
 
-  private final SortedSet<DomainName> apexes;
-  private final ZoneViews views;
+  private final Supplier<PrivateZones> zones;
+  private final Supplier<ZoneViews> views;
   private volatile List<String> warnings = List.of();
   private volatile boolean isOpen = true;
+  private boolean isScanning;
 
-  private PrivateZoneMonitor(PrivateZones zones, ZoneViews views) {
-    this.apexes = zones.apexes();
+  private PrivateZoneMonitor(Supplier<PrivateZones> zones, Supplier<ZoneViews> views) {
+    this.zones = zones;
     this.views = views;
   }
 
   public static PrivateZoneMonitor start(
-      PrivateZones zones, ZoneViews views, MeterRegistry registry) {
+      Supplier<PrivateZones> zones, Supplier<ZoneViews> views, MeterRegistry registry) {
     PrivateZoneMonitor monitor = new PrivateZoneMonitor(zones, views);
-    Gauge.builder("holdfast.dns.private.zones", monitor, it -> it.apexes.size())
+    Gauge.builder("holdfast.dns.private.zones", monitor, it -> it.zones.get().networks().size())
         .description("Zones in the node's setting `dns.private_zones`")
         .register(registry);
     Gauge.builder("holdfast.dns.private.zone.warnings", monitor, it -> it.warnings.size())
         .description(
             "Warnings about the node's private zones, such as a zone that the store lacks. `holdfast status` shows them")
         .register(registry);
-    if (!monitor.apexes.isEmpty()) {
-      RepeatedWork.start(
-          "private zones",
-          () -> monitor.isOpen,
-          () -> {
-            monitor.scan();
-            Thread.sleep(INTERVAL);
-          });
-    }
+    monitor.reconfigure();
     return monitor;
   }
 
+  /// Starts the scans once there is a private zone. Until then, the monitor needs no thread.
+  public synchronized void reconfigure() {
+    if (!isScanning && !zones.get().networks().isEmpty()) {
+      isScanning = true;
+      RepeatedWork.start(
+          "private zones",
+          () -> isOpen,
+          () -> {
+            scan();
+            Thread.sleep(INTERVAL);
+          });
+    }
+  }
+
   private void scan() {
-    Zones store = views.store();
+    Zones store = views.get().store();
     List<String> found = new ArrayList<>();
-    List<DomainName> missing = apexes.stream().filter(apex -> store.find(apex).isEmpty()).toList();
+    List<DomainName> missing =
+        zones.get().apexes().stream().filter(apex -> store.find(apex).isEmpty()).toList();
     // A node has no zones until it has read its data, and then nothing is public by mistake.
     if (!missing.isEmpty() && !store.all().isEmpty()) {
       found.add(
@@ -66,7 +74,10 @@ public final class PrivateZoneMonitor implements AutoCloseable {
               .formatted(few(missing)));
     }
     List<DomainName> aliases =
-        views.all().stream().flatMap(view -> view.hiddenAliases().stream()).distinct().toList();
+        views.get().all().stream()
+            .flatMap(view -> view.hiddenAliases().stream())
+            .distinct()
+            .toList();
     if (!aliases.isEmpty()) {
       found.add(
           "An ALIAS leads into a private zone (at %s). Clients outside the networks of that zone do not get its addresses."
@@ -87,7 +98,7 @@ public final class PrivateZoneMonitor implements AutoCloseable {
   /// Adds the fields on private zones, which only a reader of the whole store may get.
   public void addTo(StatusResponse.Builder status) {
     status.addAllPrivateZoneWarnings(warnings);
-    apexes.forEach(apex -> status.addPrivateZones(apex.toString()));
+    zones.get().apexes().forEach(apex -> status.addPrivateZones(apex.toString()));
   }
 
   @Override

@@ -53,6 +53,7 @@ import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.read.WatchStarter;
 import dev.holdfast.server.refresh.ConditionService;
 import dev.holdfast.server.refresh.Refresher;
+import dev.holdfast.server.reload.RunningConfig;
 import dev.holdfast.server.signing.ExternalParents;
 import dev.holdfast.server.signing.KeyEncryption;
 import dev.holdfast.server.signing.SigningService;
@@ -137,6 +138,7 @@ public final class Services {
       BooleanSupplier answersDns,
       Optional<DomainName> catalog,
       PrivateZoneMonitor privateZones,
+      RunningConfig config,
       Supplier<ClusterSecret> secret,
       Supplier<GeoIpTable> places,
       Supplier<DnsClients> clients) {
@@ -225,6 +227,7 @@ public final class Services {
         node.journal(),
         node.journalCopy(),
         node.privateZones(),
+        node.config(),
         node.updates(),
         node.secondaries(),
         node.dnsReplies(),

@@ -70,7 +70,7 @@ public final class KeyManager implements AutoCloseable {
   private Optional<MemberReports> members = Optional.empty();
 
   public KeyManager(
-      NodeConfig config,
+      Supplier<NodeConfig> config,
       Replica replica,
       NodeKeys keys,
       Supplier<MemberReports> askMembers,
@@ -79,8 +79,9 @@ public final class KeyManager implements AutoCloseable {
     this.keys = keys;
     this.askMembers = askMembers;
     this.propagation = new Propagation(Secondaries.addresses(config), secondaries);
-    this.parents = new ParentWatch(config.keys().resolver());
-    this.thread = RepeatedWork.start("managing keys at " + config.node(), () -> !closed, this::run);
+    this.parents = new ParentWatch(config.get().keys().resolver());
+    this.thread =
+        RepeatedWork.start("managing keys at " + config.get().node(), () -> !closed, this::run);
   }
 
   private void run() throws InterruptedException {

@@ -24,9 +24,9 @@ import org.pcollections.TreePSet;
 /// The catalog zone (RFC 9432): a zone that lists all others, from which secondaries learn of new
 /// ones. It is not stored; each node derives it from its copy of the store.
 ///
-/// Its serial is the store's revision at which this node saw the list change, or at which the node
-/// started. Two nodes can have different serials for the same list, but a higher serial never has
-/// an older list. A store that has never had a zone has an empty catalog.
+/// Its serial is the store's revision at which this node saw the list or its private zones change,
+/// or at which the node started. Two nodes can have different serials for the same list, but a
+/// higher serial never has an older list. A store that has never had a zone has an empty catalog.
 public final class CatalogZone {
 
   private static final RecordType PTR = new RecordType(12);
@@ -47,6 +47,9 @@ public final class CatalogZone {
 
   /// The newest revision that was seen: another thread may come late with an older state.
   private long seen;
+
+  /// Whether the next change of any zone raises the serial. See [#renew].
+  private boolean owesSerial;
 
   private volatile View view;
 
@@ -76,15 +79,25 @@ public final class CatalogZone {
     }
     seen = state.revision();
     long step = state.revision() >> REVISIONS_PER_STEP_BITS << REVISIONS_PER_STEP_BITS;
-    if (listed == Zones.NONE || zones.apexes() != listed.apexes()) {
+    if (owesSerial || listed == Zones.NONE || zones.apexes() != listed.apexes()) {
       listed.byName().differences(zones.byName(), this::changed);
       apexes = zones.apexes().plus(name);
       revision = state.revision();
+      owesSerial = false;
     }
     revision = Math.max(revision, step);
     listed = zones;
     view = view(zones);
     return view.with();
+  }
+
+  /// Raises the serial, because other private zones give secondaries another list. A secondary may
+  /// already have the serial of this revision, so the next change of a zone raises it once more.
+  public synchronized void renew(State state) {
+    Zones _ = advance(state);
+    revision = Math.max(revision, state.revision());
+    view = view(listed);
+    owesSerial = true;
   }
 
   private View view(Zones zones) {

@@ -33,20 +33,28 @@ public final class Secondaries {
 
   /// Creates the notifier, and starts it if secondaries are configured.
   public static SecondaryNotifier notifier(
-      NodeConfig config,
+      Supplier<NodeConfig> config,
       List<InetSocketAddress> own,
       Replica replica,
       Supplier<Zones> zones,
       TsigKeys keys) {
-    Secondaries secondaries = new Secondaries(config);
     SecondaryNotifier notifier =
         new SecondaryNotifier(
             zones,
             () -> replica.standing().role() == ReplicaStatus.Role.LEADER,
-            secondaries::of,
-            zone -> catalogLimit(config, replica.applied().state(), zone),
+            zone -> new Secondaries(config.get()).of(zone),
+            zone -> catalogLimit(config.get(), replica.applied().state(), zone),
             new SecondaryClient(own.stream().map(InetSocketAddress::getAddress).toList(), keys));
-    return secondaries.addresses.isEmpty() ? notifier : notifier.start();
+    reconfigure(notifier, config.get());
+    return notifier;
+  }
+
+  /// Lets `notifier` follow a changed configuration. It needs no thread until there is a secondary.
+  public static void reconfigure(SecondaryNotifier notifier, NodeConfig config) {
+    notifier.reconfigure();
+    if (!config.dns().transfers().secondaries().isEmpty()) {
+      notifier.start();
+    }
   }
 
   /// A zone of the store takes the place of a catalog of the same name.
@@ -60,20 +68,17 @@ public final class Secondaries {
   }
 
   /// The zones that this node answers for: those of the store, and the catalog if there is one.
-  public static Supplier<Zones> zones(NodeConfig config, Replica replica) {
-    return config
-        .dns()
-        .transfers()
-        .catalog()
-        .map(CatalogZone::new)
-        .<Supplier<Zones>>map(catalog -> () -> catalog.with(replica.durable().state()))
+  public static Supplier<Zones> zones(Optional<CatalogZone> catalog, Replica replica) {
+    return catalog
+        .<Supplier<Zones>>map(it -> () -> it.with(replica.durable().state()))
         .orElse(() -> replica.durable().state().zones());
   }
 
   /// The addresses of each zone's secondaries.
-  public static Function<DomainName, List<InetSocketAddress>> addresses(NodeConfig config) {
-    Secondaries secondaries = new Secondaries(config);
-    return zone -> secondaries.of(zone).stream().map(SecondaryAddress::address).toList();
+  public static Function<DomainName, List<InetSocketAddress>> addresses(
+      Supplier<NodeConfig> config) {
+    return zone ->
+        new Secondaries(config.get()).of(zone).stream().map(SecondaryAddress::address).toList();
   }
 
   /// A secondary outside the networks of a private zone must not learn its name from a NOTIFY.

@@ -26,11 +26,12 @@ public final class TransferRules implements TransferAccess {
   private static final Logger LOG = LoggerFactory.getLogger(TransferRules.class);
 
   private final LogLimit lines = new LogLimit(System::nanoTime);
-  private final List<ForZone<Network>> networks;
+  private final Supplier<List<ForZone<Network>>> networks;
   private final Supplier<State> state;
   private final CatchUp catchUp;
 
-  public TransferRules(List<ForZone<Network>> networks, Supplier<State> state, CatchUp catchUp) {
+  public TransferRules(
+      Supplier<List<ForZone<Network>>> networks, Supplier<State> state, CatchUp catchUp) {
     this.networks = networks;
     this.state = state;
     this.catchUp = catchUp;
@@ -40,7 +41,7 @@ public final class TransferRules implements TransferAccess {
   public Optional<String> refusal(DomainName zone, InetAddress client, Optional<String> caller) {
     Rdata address = Rdata.of(client.getAddress());
     boolean permitted =
-        networks.stream().anyMatch(it -> it.appliesTo(zone) && it.value().holds(address))
+        networks.get().stream().anyMatch(it -> it.appliesTo(zone) && it.value().holds(address))
             || caller.filter(name -> mayRead(name, zone)).isPresent();
     return permitted
         ? Optional.empty()

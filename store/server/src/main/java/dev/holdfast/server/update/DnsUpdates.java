@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -64,7 +65,7 @@ public final class DnsUpdates implements UpdateHandler {
 
   private final TsigVerifier signatures;
   private final Predicate<Client> trusted;
-  private final PrivateZones privateZones;
+  private final Supplier<PrivateZones> privateZones;
   private final UpdateTransaction transaction;
   private final UpdateQueue queue;
   private final UpdateRefusals refusals;
@@ -74,7 +75,7 @@ public final class DnsUpdates implements UpdateHandler {
   public DnsUpdates(
       TsigVerifier signatures,
       Predicate<Client> trusted,
-      PrivateZones privateZones,
+      Supplier<PrivateZones> privateZones,
       UpdateTransaction transaction,
       UpdateQueue queue,
       UpdateRefusals refusals) {
@@ -148,7 +149,7 @@ public final class DnsUpdates implements UpdateHandler {
             id,
             "DNS UPDATE from " + HostAndPort.text(update.client().address()),
             firstName(update, Section.ZONE)
-                .filter(zone -> privateZones.hides(zone, update.client().address()))
+                .filter(zone -> privateZones.get().hides(zone, update.client().address()))
                 .isPresent());
     UpdateQueue.Job job =
         new UpdateQueue.Job(

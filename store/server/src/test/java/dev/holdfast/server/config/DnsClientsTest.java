@@ -51,9 +51,8 @@ class DnsClientsTest {
 
   @Test
   void notifiesOnlyTheSecondariesWithinTheNetworks() {
-    var secondaries =
-        Secondaries.addresses(
-            file.with("dns.notify", "127.0.0.2:53, 127.0.0.3:53").load(directory));
+    NodeConfig config = file.with("dns.notify", "127.0.0.2:53, 127.0.0.3:53").load(directory);
+    var secondaries = Secondaries.addresses(() -> config);
 
     assertThat(secondaries.apply(CORP)).containsExactly(new InetSocketAddress("127.0.0.2", 53));
     assertThat(secondaries.apply(DomainName.of("example."))).hasSize(2);

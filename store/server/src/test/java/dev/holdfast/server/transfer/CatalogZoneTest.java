@@ -44,6 +44,17 @@ class CatalogZoneTest {
             RecordSets.of(RecordSet.of(RecordType.NS, 60, Rdata.of(SERVER.toWire())))));
   }
 
+  private void putAddress(int last) {
+    apply(
+        new Command.PutRecordSets(
+            List.of(
+                new Command.Put(
+                    DomainName.of("www.a.test."),
+                    RecordSet.of(RecordType.A, 60, Rdata.of(new byte[] {10, 0, 0, (byte) last})))),
+            List.of(),
+            List.of()));
+  }
+
   private static List<DomainName> members(Zones zones) {
     return zones.find(NAME).orElseThrow().endpoints().values().stream()
         .flatMap(endpoint -> endpoint.live().contents().find(PTR).stream())
@@ -67,6 +78,24 @@ class CatalogZoneTest {
   }
 
   @Test
+  void aRenewalRaisesTheSerialAtOnceAndAtTheNextChange() {
+    create("a.test.");
+    Serial created = serial();
+    putAddress(1);
+    assertThat(serial()).isEqualTo(created);
+
+    catalog.renew(state);
+    Serial renewed = serial();
+    putAddress(2);
+    Serial changed = serial();
+    putAddress(3);
+
+    assertThat(renewed.isAfter(created)).isTrue();
+    assertThat(changed.isAfter(renewed)).isTrue();
+    assertThat(serial()).isEqualTo(changed);
+  }
+
+  @Test
   void listsCreatedAndDeletedZones() {
     create("a.test.");
     create("b.test.");
@@ -86,14 +115,7 @@ class CatalogZoneTest {
     create("a.test.");
     Serial before = serial();
 
-    apply(
-        new Command.PutRecordSets(
-            List.of(
-                new Command.Put(
-                    DomainName.of("www.a.test."),
-                    RecordSet.of(RecordType.A, 60, Rdata.of(new byte[] {10, 0, 0, 1})))),
-            List.of(),
-            List.of()));
+    putAddress(1);
 
     assertThat(serial()).isEqualTo(before);
   }

@@ -48,7 +48,7 @@ class DnsUpdatesTest {
     return new DnsUpdates(
         new TsigVerifier(TsigKeys.NONE),
         _ -> !needsKey,
-        PrivateZones.NONE,
+        () -> PrivateZones.NONE,
         transaction,
         queue,
         refusals);
