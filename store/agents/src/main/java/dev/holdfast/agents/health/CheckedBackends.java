@@ -221,7 +221,11 @@ final class CheckedBackends {
   void update(HealthCheck check) {
     Backend backend = backends.get(check.key());
     Optional<Result> result = checks.result(check);
-    if (backend == null || result.isEmpty()) {
+    if (backend == null) {
+      return;
+    }
+    if (result.isEmpty()) {
+      withdraw(backend);
       return;
     }
     boolean isDown = result.get().isDown();
@@ -239,6 +243,15 @@ final class CheckedBackends {
     } else {
       queue(backend.name, isDown ? newlyDown : others);
     }
+  }
+
+  /// Also removes a result that an earlier run of this planner has left in the report.
+  private void withdraw(Backend backend) {
+    withoutResult += backend.own.isPresent() ? 1 : 0;
+    backend.own = Optional.empty();
+    failedLookups.remove(backend);
+    unqueue(backend.name);
+    removed.add(backend.name);
   }
 
   /// A backend never moves to a later queue.

@@ -3,14 +3,17 @@ package dev.holdfast.agents.health;
 import dev.holdfast.wanted.HealthCheck;
 import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 
 /// Calls the standard health service of gRPC over a connection of its own.
 final class GrpcProbe {
@@ -20,14 +23,19 @@ final class GrpcProbe {
   private GrpcProbe() {}
 
   /// @throws IOException with the reason if the service is not healthy
-  static void run(HealthCheck check, ChannelCredentials credentials) throws IOException {
+  static void run(HealthCheck check, ChannelCredentials credentials, Map<String, String> headers)
+      throws IOException {
     HealthCheck.Options options = check.options();
+    Metadata metadata = new Metadata();
+    headers.forEach((name, value) ->
+        metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(
                 new InetSocketAddress(check.address(), options.port()), credentials)
             .overrideAuthority(options.host())
             .proxyDetector(_ -> null)
             .maxInboundMessageSize(MAX_BYTES)
+            .intercept(MetadataUtils.newAttachHeadersInterceptor(metadata))
             .directExecutor()
             .build();
     try {
@@ -38,7 +46,9 @@ final class GrpcProbe {
         throw new IOException("the service is " + status);
       }
     } catch (StatusRuntimeException failed) {
-      throw new IOException(reason(failed.getStatus()), failed);
+      throw new IOException(
+          TlsFailure.reason(failed, options.host()).orElseGet(() -> reason(failed.getStatus())),
+          failed);
     } finally {
       channel.shutdownNow();
     }

@@ -13,15 +13,21 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Target;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.ConnectException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.ProtocolException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SequencedMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -62,6 +68,9 @@ public final class HealthChecks implements AutoCloseable {
   /// The longest time for a lookup with all its resolvers and CNAMEs.
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(30);
 
+  /// After so many checks in a row that it could not run, the planner withdraws its vote.
+  private static final int MAX_SKIPPED = 3;
+
   /// The most addresses of one family that the check of a name connects to.
   private static final int MAX_PER_NAME = 8;
 
@@ -70,6 +79,7 @@ public final class HealthChecks implements AutoCloseable {
   private final Duration interval;
   private final Duration timeout;
   private final Probe probe;
+  private final Optional<AuthorityFile> authorityFile;
   private final LongSupplier nanos;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Queue healthy;
@@ -87,6 +97,11 @@ public final class HealthChecks implements AutoCloseable {
   private volatile long revision = 1;
 
   private final Map<HealthCheck, Backend> backends = new HashMap<>();
+
+  /// The backends on which this planner has withdrawn its vote, each with the message that says
+  /// why.
+  private final SequencedMap<HealthCheck, String> abstentions = new LinkedHashMap<>();
+
   private long added;
   private String trouble = "";
   private long troubleEndNanos = System.nanoTime();
@@ -121,7 +136,6 @@ public final class HealthChecks implements AutoCloseable {
     final HealthCheck check;
     final long number;
     final CheckTimes times;
-    final BackendState state;
     final BackendWeight weight = new BackendWeight();
 
     /// Present if the check is the lookup of an ALIAS.
@@ -130,9 +144,13 @@ public final class HealthChecks implements AutoCloseable {
     /// The addresses of a CNAME's target, if its last check has resolved both families.
     volatile Optional<List<Rdata>> resolved = Optional.empty();
 
+    BackendState state;
     Optional<List<Rdata>> found = Optional.empty();
     String source = "";
     String problem = "";
+
+    /// The checks in a row that the planner could not run.
+    long skipped;
 
     /// The revision before the check that last read a usable weight.
     long weighedAfter;
@@ -147,7 +165,6 @@ public final class HealthChecks implements AutoCloseable {
     volatile long dueNanos;
 
     Backend(HealthCheck check, long number, CheckTimes times) {
-      HealthCheck.Schedule schedule = check.options().schedule();
       this.check = check;
       this.number = number;
       this.times = times;
@@ -155,7 +172,12 @@ public final class HealthChecks implements AutoCloseable {
           check.target() instanceof Target.Lookup
               ? Optional.of(new RecentAnswers())
               : Optional.empty();
-      this.state = new BackendState(schedule.rise(), schedule.fall());
+      this.state = newState(check);
+    }
+
+    static BackendState newState(HealthCheck check) {
+      HealthCheck.Schedule schedule = check.options().schedule();
+      return new BackendState(schedule.rise(), schedule.fall());
     }
 
     Optional<Result> result() {
@@ -214,10 +236,26 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   /// @param authority a file with certificates that backends may have theirs from, beside those
-  ///   that Java trusts
+  ///   that Java trusts. It is read again when it changes
   /// @throws IOException if the file cannot be read or has no certificates
   public HealthChecks(Duration interval, Duration timeout, Path authority) throws IOException {
-    this(interval, timeout, Probe.trusting(TrustedAuthorities.with(authority)));
+    this(interval, timeout, new AuthorityFile(authority));
+  }
+
+  private HealthChecks(Duration interval, Duration timeout, AuthorityFile file) {
+    this(
+        interval,
+        timeout,
+        new Probe(file::authorities),
+        Optional.of(file),
+        socketsOfQueue(),
+        System::nanoTime);
+    repeat(
+        "Following the file of --check-ca",
+        () -> {
+          Thread.sleep(Duration.ofSeconds(1));
+          file.poll();
+        });
   }
 
   HealthChecks(Duration interval, Duration timeout, Probe probe) {
@@ -227,6 +265,17 @@ public final class HealthChecks implements AutoCloseable {
   /// @param sockets the most checks of one queue that run at a time
   /// @param nanos measures how long a check has taken
   HealthChecks(Duration interval, Duration timeout, Probe probe, int sockets, LongSupplier nanos) {
+    this(interval, timeout, probe, Optional.empty(), sockets, nanos);
+  }
+
+  private HealthChecks(
+      Duration interval,
+      Duration timeout,
+      Probe probe,
+      Optional<AuthorityFile> authorityFile,
+      int sockets,
+      LongSupplier nanos) {
+    this.authorityFile = authorityFile;
     this.nanos = nanos;
     this.interval = interval;
     this.timeout = timeout;
@@ -259,8 +308,8 @@ public final class HealthChecks implements AutoCloseable {
     List.of(newlyUp, newlyDown, cameUp, wentDown, keptWeight).forEach(LogBudget::summarise);
   }
 
-  /// Passes each check whose [#result] has changed or is confirmed to `listener`, without holding a
-  /// lock.
+  /// Passes each check whose [#result] has changed, is confirmed or is withdrawn to `listener`,
+  /// without holding a lock.
   void listen(Consumer<HealthCheck> listener) {
     this.listener = listener;
   }
@@ -296,6 +345,7 @@ public final class HealthChecks implements AutoCloseable {
 
   synchronized void stop(HealthCheck check) {
     Backend backend = backends.remove(check);
+    abstentions.remove(check);
     if (backend != null) {
       healthy.remove(backend);
       others.remove(backend);
@@ -336,18 +386,32 @@ public final class HealthChecks implements AutoCloseable {
     return backend.source + ": " + backend.check;
   }
 
-  /// Empty until the health of the backend is known.
+  /// Empty until the health of the backend is known, and while the planner cannot check it.
   synchronized Optional<Result> result(HealthCheck check) {
     return Optional.ofNullable(backends.get(check)).flatMap(Backend::result);
   }
 
-  /// Why checks do not run as often as they should.
+  /// Why checks do not run as they should.
   synchronized Optional<String> trouble() {
+    Optional<String> ofChecks = abstention().or(this::recentTrouble);
+    return authorityFile
+        .flatMap(AuthorityFile::trouble)
+        .map(ofFile -> ofFile + ofChecks.map(it -> " " + it).orElse(""))
+        .or(() -> ofChecks);
+  }
+
+  private Optional<String> abstention() {
+    String count =
+        abstentions.size() > 1 ? "%d backends are not checked. ".formatted(abstentions.size()) : "";
+    return Optional.ofNullable(abstentions.firstEntry()).map(first -> count + first.getValue());
+  }
+
+  private Optional<String> recentTrouble() {
     return System.nanoTime() - troubleEndNanos < 0 ? Optional.of(trouble) : Optional.empty();
   }
 
   private synchronized void noteTrouble(String text) {
-    if (trouble().isEmpty()) {
+    if (recentTrouble().isEmpty()) {
       log.warn(text);
     }
     trouble = text;
@@ -405,7 +469,7 @@ public final class HealthChecks implements AutoCloseable {
     Optional<TargetResolver.Answer> answer = Optional.empty();
     try {
       switch (check.target()) {
-        case Target.Address _ -> awaitAny(probes(List.of(check)), timeout);
+        case Target.Address _ -> probeAny(List.of(check));
         case Target.Name(DomainName name) -> checkName(name, backend);
         case Target.Lookup(DomainName name, RecordType type) ->
             answer = Optional.of(await(() -> resolver.forAlias(name, type), LOOKUP_TIMEOUT));
@@ -413,16 +477,10 @@ public final class HealthChecks implements AutoCloseable {
       if (check.options().capacity().isPresent()) {
         weight = readWeight(backend, check.options().capacity().get());
       }
-    } catch (Probe.NoSocketException lacking) {
-      noteTrouble(
-          ("Health checks are skipped, because the planner cannot open a socket: %s. Raise its"
-                  + " limit of open files")
-              .formatted(lacking.getMessage()));
-      return;
     } catch (NotCheckedException skipped) {
-      noteTrouble(
-          "%s is not checked and keeps its state, because %s"
-              .formatted(named(backend), skipped.getMessage()));
+      if (skip(backend, skipped.getMessage())) {
+        listener.accept(check);
+      }
       return;
     } catch (IOException failed) {
       failure = Optional.of(failed.getMessage());
@@ -432,14 +490,21 @@ public final class HealthChecks implements AutoCloseable {
     }
   }
 
-  /// The planner cannot or may not run a check. That must not count against the backend, or all
-  /// pools would go down together.
-  private static final class NotCheckedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    NotCheckedException(String reason) {
-      super(reason);
+  /// Counts a check that the planner could not run. If that goes on, the planner withdraws its
+  /// vote: an old "up" that nothing renews would tie with the planner that sees the backend die.
+  ///
+  /// @return whether the vote has to be withdrawn now
+  private synchronized boolean skip(Backend backend, String reason) {
+    if (backends.get(backend.check) != backend) {
+      return false;
     }
+    String text = "%s is not checked by this planner, because %s".formatted(named(backend), reason);
+    noteTrouble(text);
+    if (++backend.skipped < MAX_SKIPPED) {
+      return false;
+    }
+    backend.state = Backend.newState(backend.check);
+    return abstentions.put(backend.check, text) == null;
   }
 
   /// Returns if any address of the name is healthy, as clients then reach it.
@@ -465,6 +530,10 @@ public final class HealthChecks implements AutoCloseable {
         unresolved.isPresent() || all.size() > Limits.FOUND_ADDRESSES
             ? Optional.empty()
             : Optional.of(all.stream().sorted().toList());
+    if (backend.check.checkAddress().isPresent()) {
+      // Drains still need the addresses of the name.
+      checks = List.of(backend.check);
+    }
     if (checks.isEmpty() && unresolved.isPresent()) {
       throw new NotCheckedException(
           "its name cannot be resolved: " + unresolved.get().getMessage());
@@ -472,22 +541,61 @@ public final class HealthChecks implements AutoCloseable {
     if (checks.isEmpty()) {
       throw new IOException(name + " has no address");
     }
-    awaitAny(probes(checks), timeout);
+    probeAny(checks);
   }
 
-  /// The probes of those addresses that this planner may connect to.
-  private List<Callable<Boolean>> probes(List<HealthCheck> checks) throws NotCheckedException {
-    List<Callable<Boolean>> probes = new ArrayList<>(checks.size());
+  /// Returns if any of the addresses that this planner may and can connect to is healthy.
+  private void probeAny(List<HealthCheck> checks)
+      throws IOException, NotCheckedException, InterruptedException {
+    List<HealthCheck> usable = allowed(checks);
+    if (usable.size() > 1) {
+      usable = routed(usable);
+    }
+    try {
+      var _ = awaitAny(usable.stream().map(this::probing).toList(), timeoutOf(usable.getFirst()));
+    } catch (IOException failed) {
+      // Asking for the route takes a socket. A refusal or a response proves that there is one.
+      Throwable cause = failed.getCause();
+      if (!(cause instanceof ConnectException || cause instanceof ProtocolException)) {
+        var _ = routed(usable);
+      }
+      throw failed;
+    }
+  }
+
+  private List<HealthCheck> allowed(List<HealthCheck> checks) throws NotCheckedException {
+    if (networks.isEmpty()) {
+      return checks;
+    }
+    List<HealthCheck> inside = new ArrayList<>(checks.size());
     for (HealthCheck check : checks) {
-      if (networks.isEmpty()
-          || networks.stream().anyMatch(it -> it.holds(Rdata.of(check.address().getAddress())))) {
-        probes.add(probing(check));
+      Rdata address = Rdata.of(check.address().getAddress());
+      if (networks.stream().anyMatch(it -> it.holds(address))) {
+        inside.add(check);
       }
     }
-    if (probes.isEmpty()) {
+    if (inside.isEmpty()) {
       throw new NotCheckedException("it is outside the networks of --check-networks");
     }
-    return probes;
+    return inside;
+  }
+
+  private List<HealthCheck> routed(List<HealthCheck> checks) throws NotCheckedException {
+    List<HealthCheck> routed =
+        checks.stream().filter(check -> probe.hasRoute().test(check.address())).toList();
+    if (routed.isEmpty()) {
+      InetAddress address = checks.getFirst().address();
+      throw new NotCheckedException(
+          "the planner's machine has no %s route to %s. Add one, or run a planner that has one"
+              .formatted(
+                  address instanceof Inet6Address ? "IPv6" : "IPv4",
+                  Network.addressText(Rdata.of(address.getAddress()))));
+    }
+    return routed;
+  }
+
+  private Duration timeoutOf(HealthCheck check) {
+    return check.options().probeOptions().timeout().orElse(timeout);
   }
 
   private Callable<Boolean> probing(HealthCheck check) {
@@ -507,6 +615,10 @@ public final class HealthChecks implements AutoCloseable {
       Optional<TargetResolver.Answer> answer) {
     if (backends.get(backend.check) != backend) {
       return false;
+    }
+    if (backend.skipped > 0) {
+      backend.skipped = 0;
+      abstentions.remove(backend.check);
     }
     Optional<Result> before = backend.result();
     try {
@@ -549,7 +661,8 @@ public final class HealthChecks implements AutoCloseable {
   /// Empty without a usable weight; the last one stays then.
   private OptionalInt readWeight(Backend backend, Capacity capacity) throws InterruptedException {
     try {
-      return OptionalInt.of(await(() -> probe.weight(backend.check, capacity), timeout));
+      return OptionalInt.of(
+          await(() -> probe.weight(backend.check, capacity), timeoutOf(backend.check)));
     } catch (IOException | NotCheckedException unusable) {
       keepWeight(backend, unusable.getMessage());
       return OptionalInt.empty();
@@ -579,9 +692,10 @@ public final class HealthChecks implements AutoCloseable {
       }
       throw new IOException("no answer within %d ms".formatted(longest.toMillis()), late);
     } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof Probe.NoSocketException lacking
-          ? lacking
-          : new IOException(String.valueOf(failed.getCause().getMessage()), failed);
+      if (failed.getCause() instanceof NotCheckedException skipped) {
+        throw skipped;
+      }
+      throw new IOException(String.valueOf(failed.getCause().getMessage()), failed.getCause());
     }
   }
 

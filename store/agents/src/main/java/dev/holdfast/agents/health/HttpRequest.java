@@ -1,88 +1,39 @@
 package dev.holdfast.agents.health;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
+import java.util.Map;
 
 /// A GET request over an open connection. The JDK's HTTP client cannot connect to an address and
 /// check the certificate for another name.
-record HttpRequest(String host, String path) {
+///
+/// @param headers by name; they must be valid as in [dev.holdfast.wanted.ProbeOptions.Header]
+record HttpRequest(
+    boolean isSecure, String host, int port, String path, Map<String, String> headers) {
 
-  private static final int MAX_LINE = 4096;
-  private static final int MAX_HEADERS = 100;
-  private static final int MAX_INTERIM = 10;
-  private static final int MAX_BODY = 65_536;
-  private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}( .*)?");
+  private static final int HTTP_PORT = 80;
+  private static final int HTTPS_PORT = 443;
 
-  /// Returns if the status is one of success. Nothing more is read.
-  ///
-  /// @throws IOException with the reason if it is not
-  void requireSuccess(Socket socket) throws IOException {
-    send(socket, "HTTP/1.1");
+  HttpResponse send(Socket socket) throws IOException {
+    StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\n");
+    // Like curl and browsers, it leaves out the default port (RFC 9110, section 4.2.3).
+    add(request, "Host", port == (isSecure ? HTTPS_PORT : HTTP_PORT) ? host : host + ":" + port);
+    addUnlessGiven(request, "User-Agent", "holdfast");
+    addUnlessGiven(request, "Accept", "*/*");
+    headers.forEach((name, value) -> add(request, name, value));
+    request.append("Connection: close\r\n\r\n");
+    socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.US_ASCII));
+    return HttpResponse.read(socket.getInputStream());
   }
 
-  /// The body of a successful answer. HTTP/1.0 has it in one piece, up to the end of the
-  /// connection.
-  String body(Socket socket) throws IOException {
-    InputStream in = send(socket, "HTTP/1.0");
-    skipHeaders(in);
-    byte[] body = in.readNBytes(MAX_BODY + 1);
-    if (body.length > MAX_BODY) {
-      throw new IOException("the answer is longer than %d bytes".formatted(MAX_BODY));
-    }
-    return new String(body, StandardCharsets.UTF_8);
-  }
-
-  private InputStream send(Socket socket, String version) throws IOException {
-    String request =
-        "GET %s %s\r\nHost: %s\r\nUser-Agent: holdfast\r\nAccept: */*\r\nConnection: close\r\n\r\n"
-            .formatted(path, version, host);
-    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    InputStream in = new BufferedInputStream(socket.getInputStream(), MAX_LINE);
-    String code = status(in);
-    // A client must read past interim responses (RFC 9110, section 15.2). No HTTP follows a 101.
-    for (int interim = 0; code.startsWith("1") && !code.startsWith("101"); interim++) {
-      if (interim == MAX_INTERIM) {
-        throw new IOException("more than %d interim responses".formatted(MAX_INTERIM));
-      }
-      skipHeaders(in);
-      code = status(in);
-    }
-    if (!code.startsWith("2")) {
-      throw new IOException(
-          "status " + code + (code.startsWith("3") ? "; redirects are not followed" : ""));
-    }
-    return in;
-  }
-
-  /// The status code, with the text that follows it.
-  private static String status(InputStream in) throws IOException {
-    String status = line(in);
-    if (!STATUS_LINE.matcher(status).matches()) {
-      throw new IOException("the answer is not HTTP");
-    }
-    return status.substring("HTTP/1.1 ".length());
-  }
-
-  private static void skipHeaders(InputStream in) throws IOException {
-    for (int headers = 0; !line(in).isEmpty(); headers++) {
-      if (headers == MAX_HEADERS) {
-        throw new IOException("the answer has more than %d headers".formatted(MAX_HEADERS));
-      }
+  private void addUnlessGiven(StringBuilder request, String name, String value) {
+    if (headers.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
+      add(request, name, value);
     }
   }
 
-  private static String line(InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
-      if (line.length() == MAX_LINE) {
-        throw new IOException("the answer is not HTTP");
-      }
-      line.append((char) next);
-    }
-    return line.toString().stripTrailing();
+  private static void add(StringBuilder request, String name, String value) {
+    request.append(name).append(": ").append(value).append("\r\n");
   }
 }

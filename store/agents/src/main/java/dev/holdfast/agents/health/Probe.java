@@ -2,19 +2,23 @@ package dev.holdfast.agents.health;
 
 import dev.holdfast.wanted.Capacity;
 import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.ProbeOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javax.net.SocketFactory;
 import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -22,92 +26,85 @@ import javax.net.ssl.StandardConstants;
 
 /// Runs one check over a connection of its own. Interrupting a virtual thread ends it early.
 ///
-/// @param tls makes the connections of HTTPS checks, and reads certificates when first used
-/// @param grpcTls the same for gRPC
-record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) {
+/// @param authorities those that are trusted at the moment
+/// @param environment the variables from which headers can take their values
+/// @param hasRoute see [Routes]
+record Probe(
+    Supplier<TrustedAuthorities> authorities,
+    Map<String, String> environment,
+    Predicate<InetAddress> hasRoute) {
 
-  /// This process could not open a socket, which is no fault of the backend.
-  static final class NoSocketException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    NoSocketException(IOException cause) {
-      super(cause.getMessage(), cause);
-    }
-  }
-
-  /// An action on an open connection.
+  /// An action on the response to a request.
   private interface Use<T> {
-    T apply(Socket socket) throws IOException;
+    T apply(HttpResponse response) throws IOException;
   }
 
   /// Trusts the certificates that Java trusts.
   Probe() {
-    this(SSLSocketFactory::getDefault, TlsChannelCredentials::create);
+    this(() -> TrustedAuthorities.OF_JAVA);
   }
 
-  /// Also trusts further certificate authorities.
-  static Probe trusting(TrustedAuthorities authorities) {
-    SSLSocketFactory sockets = authorities.sockets();
-    ChannelCredentials credentials =
-        TlsChannelCredentials.newBuilder().trustManager(authorities.managers()).build();
-    return new Probe(() -> sockets, () -> credentials);
+  Probe(Supplier<TrustedAuthorities> authorities) {
+    this(authorities, System.getenv(), Routes::leadTo);
   }
 
   /// Returns if the backend is healthy.
   ///
   /// @throws IOException with the reason if it is not
-  void run(HealthCheck check) throws IOException {
+  void run(HealthCheck check) throws IOException, NotCheckedException {
     HealthCheck.Options options = check.options();
     switch (options.protocol()) {
-      case TCP -> connect(check, options.port(), Optional.empty(), _ -> true);
-      case HTTP, HTTPS -> {
-        boolean isSecure = options.protocol() == HealthCheck.Protocol.HTTPS;
-        HttpRequest request = new HttpRequest(options.host(), options.path());
-        connect(
-            check,
-            options.port(),
-            secureHost(isSecure, options.host()),
-            socket -> {
-              request.requireSuccess(socket);
-              return true;
-            });
-      }
+      case TCP -> connect(check, options.port()).close();
+      case HTTP -> requestHealth(check, false);
+      case HTTPS -> requestHealth(check, true);
       case GRPC -> callGrpc(check, InsecureChannelCredentials.create());
-      case GRPCS -> callGrpc(check, grpcTls.get());
+      case GRPCS -> callGrpc(check, trusted(check).grpc().get());
       case DNS -> throw new IllegalArgumentException(check + " connects to no backend");
     }
   }
 
-  /// gRPC reports a lack of sockets as it does a dead backend, so a socket is tried first.
-  private static void callGrpc(HealthCheck check, ChannelCredentials credentials)
-      throws IOException {
-    open().close();
-    GrpcProbe.run(check, credentials);
+  private void requestHealth(HealthCheck check, boolean isSecure)
+      throws IOException, NotCheckedException {
+    HealthCheck.Options options = check.options();
+    ProbeOptions expected = options.probeOptions();
+    var _ =
+        send(
+            check,
+            new HttpRequest(
+                isSecure, options.host(), options.port(), options.path(), headers(check)),
+            response -> {
+              response.requireStatus(expected.statuses());
+              if (!expected.body().isEmpty()) {
+                response.requireText(expected.body());
+              }
+              return true;
+            });
   }
 
-  private static Socket open() throws IOException {
-    Socket socket = new Socket(Proxy.NO_PROXY);
-    try {
-      // Java takes the file descriptor when the first option is set.
-      socket.setTcpNoDelay(true);
-      return socket;
-    } catch (IOException failed) {
-      socket.close();
-      throw new NoSocketException(failed);
-    }
+  /// gRPC reports a lack of sockets as it does a dead backend, so a socket is tried first.
+  private void callGrpc(HealthCheck check, ChannelCredentials credentials)
+      throws IOException, NotCheckedException {
+    open().close();
+    GrpcProbe.run(check, credentials, headers(check));
   }
 
   /// The weight that the backend reports.
   ///
   /// @throws IOException with the reason if it reports none that can be used
-  int weight(HealthCheck check, Capacity capacity) throws IOException {
-    HttpRequest request = new HttpRequest(capacity.host(), capacity.path());
+  int weight(HealthCheck check, Capacity capacity) throws IOException, NotCheckedException {
     String answer =
-        connect(
+        send(
             check,
-            capacity.port(),
-            secureHost(capacity.isSecure(), capacity.host()),
-            request::body);
+            new HttpRequest(
+                capacity.isSecure(),
+                capacity.host(),
+                capacity.port(),
+                capacity.path(),
+                headers(check)),
+            response -> {
+              response.requireStatus(List.of());
+              return response.wholeBody();
+            });
     try {
       return CapacityAnswer.weight(answer, capacity.pointer());
     } catch (IllegalArgumentException unusable) {
@@ -115,36 +112,90 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
     }
   }
 
-  private static Optional<String> secureHost(boolean isSecure, String host) {
-    return Optional.of(host).filter(_ -> isSecure);
+  private Map<String, String> headers(HealthCheck check) throws NotCheckedException {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (ProbeOptions.Header header : check.options().probeOptions().headers()) {
+      values.put(header.name(), header.isVariable() ? variable(header.value()) : header.value());
+    }
+    return values;
   }
 
-  /// @param secureHost for which the backend must have a certificate; empty without TLS
-  private <T> T connect(HealthCheck check, int port, Optional<String> secureHost, Use<T> use)
-      throws IOException {
-    try (Socket socket = open()) {
-      socket.connect(new InetSocketAddress(check.address(), port));
-      if (secureHost.isEmpty()) {
-        return use.apply(socket);
+  /// A secret that comes from a file often ends with a line break.
+  private String variable(String name) throws NotCheckedException {
+    String value = environment.getOrDefault(name, "").strip();
+    if (value.isEmpty() || !ProbeOptions.Header.isValue(value)) {
+      throw new NotCheckedException(
+          "the planner's environment variable %s is %s. Set it, and restart the planner"
+              .formatted(name, value.isEmpty() ? "not set" : "not one line of printable ASCII"));
+    }
+    return value;
+  }
+
+  private <T> T send(HealthCheck check, HttpRequest request, Use<T> use)
+      throws IOException, NotCheckedException {
+    try (Socket socket = connect(check, request.port())) {
+      if (!request.isSecure()) {
+        return use.apply(request.send(socket));
       }
-      try (Socket secure = secure(socket, secureHost.get(), port)) {
-        return use.apply(secure);
+      try (Socket secure = secure(socket, check, request)) {
+        return use.apply(request.send(secure));
       }
     }
   }
 
-  private Socket secure(Socket socket, String host, int port) throws IOException {
-    SSLSocketFactory factory = (SSLSocketFactory) tls.get();
-    SSLSocket secure = (SSLSocket) factory.createSocket(socket, host, port, true);
+  private static Socket open() throws IOException, NotCheckedException {
+    Socket socket = new Socket(Proxy.NO_PROXY);
+    try {
+      // Java takes the file descriptor when the first option is set.
+      socket.setTcpNoDelay(true);
+      return socket;
+    } catch (IOException failed) {
+      socket.close();
+      throw new NotCheckedException(
+          "the planner cannot open a socket: %s. Raise its limit of open files"
+              .formatted(failed.getMessage()));
+    }
+  }
+
+  /// A socket closes itself if it cannot connect.
+  private static Socket connect(HealthCheck check, int port)
+      throws IOException, NotCheckedException {
+    Socket socket = open();
+    try {
+      socket.connect(new InetSocketAddress(check.address(), port));
+      return socket;
+    } catch (BindException local) {
+      throw new NotCheckedException(
+          "the planner's machine has no local address or port for the connection, or forbids it: "
+              + local.getMessage());
+    }
+  }
+
+  private TrustedAuthorities trusted(HealthCheck check) {
+    return check.options().probeOptions().skipsTlsVerification()
+        ? TrustedAuthorities.anyone()
+        : authorities.get();
+  }
+
+  private Socket secure(Socket socket, HealthCheck check, HttpRequest request) throws IOException {
+    String host = request.host();
+    SSLSocketFactory factory = (SSLSocketFactory) trusted(check).sockets().get();
+    SSLSocket secure = (SSLSocket) factory.createSocket(socket, host, request.port(), true);
     SSLParameters parameters = secure.getSSLParameters();
-    if (host.contains("_")) {
+    boolean hasUnderscore = host.contains("_");
+    if (hasUnderscore) {
       parameters.setServerNames(List.of(new AnyHostName(host)));
-      secure.setSSLParameters(parameters);
-      secure.startHandshake();
-      CertificateName.requireFor(host, secure.getSession());
     } else {
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
-      secure.setSSLParameters(parameters);
+    }
+    secure.setSSLParameters(parameters);
+    try {
+      secure.startHandshake();
+    } catch (SSLException failed) {
+      throw new SSLException(TlsFailure.reason(failed, host).orElseThrow(), failed);
+    }
+    if (hasUnderscore && !check.options().probeOptions().skipsTlsVerification()) {
+      CertificateName.requireFor(host, secure.getSession());
     }
     return secure;
   }

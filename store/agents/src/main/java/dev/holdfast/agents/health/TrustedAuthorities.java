@@ -1,8 +1,10 @@
 package dev.holdfast.agents.health;
 
+import io.grpc.ChannelCredentials;
+import io.grpc.TlsChannelCredentials;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -13,28 +15,51 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
+import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/// The certificate authorities (CAs) that health checks trust: those that Java trusts, and a
-/// company's own.
-final class TrustedAuthorities {
+/// The certificate authorities (CAs) that health checks trust.
+///
+/// @param sockets makes the connections of HTTPS checks
+/// @param grpc the same for gRPC
+record TrustedAuthorities(Supplier<SocketFactory> sockets, Supplier<ChannelCredentials> grpc) {
 
-  private final TrustManager[] managers;
+  /// Reads Java's certificates only when a check needs them.
+  static final TrustedAuthorities OF_JAVA =
+      new TrustedAuthorities(SSLSocketFactory::getDefault, TlsChannelCredentials::create);
 
-  private TrustedAuthorities(TrustManager[] managers) {
-    this.managers = managers;
+  /// For the checks that skip verification. They have TLS sessions of their own, so no other check
+  /// can resume one that was never verified.
+  static TrustedAuthorities anyone() {
+    return AnyCertificate.TRUSTED;
   }
 
-  /// @param file certificates of further authorities, in PEM format
-  /// @throws IOException if the file cannot be read or has none
-  static TrustedAuthorities with(Path file) throws IOException {
-    Collection<? extends Certificate> own = read(file);
+  static TrustedAuthorities of(TrustManager... managers) {
     try {
-      List<Certificate> all = new ArrayList<>(own);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, managers, null);
+      SocketFactory sockets = context.getSocketFactory();
+      ChannelCredentials grpc = TlsChannelCredentials.newBuilder().trustManager(managers).build();
+      return new TrustedAuthorities(() -> sockets, () -> grpc);
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /// Trusts the authorities that Java trusts, and a company's own.
+  ///
+  /// @param pem the contents of `file`
+  /// @throws IOException if it has no certificates
+  static TrustManager[] managers(Path file, byte[] pem) throws IOException {
+    List<Certificate> all = new ArrayList<>(parse(file, pem));
+    try {
       for (TrustManager manager : managers(null)) {
         if (manager instanceof X509TrustManager usual) {
           all.addAll(List.<X509Certificate>of(usual.getAcceptedIssuers()));
@@ -45,24 +70,10 @@ final class TrustedAuthorities {
       for (int i = 0; i < all.size(); i++) {
         store.setCertificateEntry("authority-" + i, all.get(i));
       }
-      return new TrustedAuthorities(managers(store));
+      return managers(store);
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException(impossible);
     }
-  }
-
-  private static Collection<? extends Certificate> read(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      Collection<? extends Certificate> found =
-          CertificateFactory.getInstance("X.509").generateCertificates(in);
-      if (!found.isEmpty()) {
-        return found;
-      }
-    } catch (CertificateException _) {
-      // Reported below.
-    }
-    throw new IOException(
-        "%s has no certificates. Give the CA certificates, in PEM format.".formatted(file));
   }
 
   /// @param store null for the authorities that Java trusts
@@ -73,17 +84,55 @@ final class TrustedAuthorities {
     return factory.getTrustManagers();
   }
 
-  TrustManager[] managers() {
-    return managers.clone();
+  private static Collection<? extends Certificate> parse(Path file, byte[] pem) throws IOException {
+    try {
+      Collection<? extends Certificate> found =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem));
+      if (!found.isEmpty()) {
+        return found;
+      }
+    } catch (CertificateException _) {
+      // Reported below.
+    }
+    throw new IOException(
+        "%s has no certificates. Give the CA certificates, in PEM format.".formatted(file));
   }
 
-  SSLSocketFactory sockets() {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, managers, null);
-      return context.getSocketFactory();
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
+  /// Java would still compare the host name for a plain [X509TrustManager].
+  private static final class AnyCertificate extends X509ExtendedTrustManager {
+    static final TrustedAuthorities TRUSTED = of(new AnyCertificate());
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+        throws CertificateException {
+      throw new CertificateException("a health check accepts no connections");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+        throws CertificateException {
+      checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+        throws CertificateException {
+      checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
     }
   }
 }

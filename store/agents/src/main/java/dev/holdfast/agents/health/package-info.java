@@ -4,5 +4,5 @@
 /// [dev.holdfast.agents.health.ReportedHealth] reports the results to the store, which counts the
 /// votes of all planners.
 ///
-/// Invariant: a fault of the planner itself, such as a lack of sockets, takes no backend down.
+/// Invariant: a fault of the planner itself, such as a lack of sockets or of IPv6, is no vote.
 package dev.holdfast.agents.health;

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.health;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,10 +8,14 @@ import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
+import dev.holdfast.wanted.ProbeOptions.Header;
 import io.grpc.InsecureServerCredentials;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerCredentials;
-import io.grpc.TlsChannelCredentials;
+import io.grpc.ServerInterceptor;
 import io.grpc.TlsServerCredentials;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -19,7 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import javax.net.ssl.SSLSocketFactory;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +35,7 @@ class GrpcProbeTest {
 
   private final HealthStatusManager status = new HealthStatusManager();
   private final Probe probe = new Probe();
+  private final AtomicReference<Metadata> metadata = new AtomicReference<>();
   private Server server;
 
   @BeforeEach
@@ -40,6 +46,15 @@ class GrpcProbeTest {
   private Server start(ServerCredentials credentials) throws IOException {
     return NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0), credentials)
         .addService(status.getHealthService())
+        .intercept(
+            new ServerInterceptor() {
+              @Override
+              public <Q, R> ServerCall.Listener<Q> interceptCall(
+                  ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                metadata.set(headers);
+                return next.startCall(call, headers);
+              }
+            })
         .build()
         .start();
   }
@@ -67,7 +82,7 @@ class GrpcProbeTest {
         .hasMessageContaining("NOT_FOUND");
     assertThatThrownBy(() -> probe.run(check(Protocol.GRPCS, "")))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("UNAVAILABLE");
+        .hasMessageStartingWith("the TLS handshake failed: ");
     HealthCheck check = check(Protocol.GRPC, "");
     server.shutdownNow();
     assertThatThrownBy(() -> probe.run(check))
@@ -78,10 +93,7 @@ class GrpcProbeTest {
   @Test
   void needsValidCertificateForHostWithTls(@TempDir Path directory) throws Exception {
     SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example");
-    Probe trusting =
-        new Probe(
-            SSLSocketFactory::getDefault,
-            () -> TlsChannelCredentials.newBuilder().trustManager(certificate.trusted()).build());
+    Probe trusting = TestPools.trusting(certificate);
     server.shutdownNow();
     server = start(TlsServerCredentials.newBuilder().keyManager(certificate.own()).build());
 
@@ -95,7 +107,20 @@ class GrpcProbeTest {
         .hasMessageContaining("api.example");
     assertThatThrownBy(() -> probe.run(check(Protocol.GRPCS, "")))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("certification path");
+        .hasMessageContainingAll("unknown CA", "--check-ca");
+    HealthCheck unverified =
+        ProbeTest.with(check(Protocol.GRPCS, "api.example", ""), ProbeTest.SKIP_VERIFY);
+    assertThatThrownBy(() -> probe.run(unverified)).hasMessage("the service is NOT_SERVING");
+  }
+
+  @Test
+  void sendsHeadersAsMetadata() throws Exception {
+    probe.run(
+        ProbeTest.with(
+            check(Protocol.GRPC, ""), ProbeTest.headers(new Header("X-Tenant", "shop", false))));
+
+    assertThat(metadata.get().get(Metadata.Key.of("x-tenant", Metadata.ASCII_STRING_MARSHALLER)))
+        .isEqualTo("shop");
   }
 
   private HealthCheck check(Protocol protocol, String service) {

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.lab.FreePorts;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.wanted.Capacity;
@@ -12,6 +17,8 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Schedule;
+import dev.holdfast.wanted.ProbeOptions;
+import dev.holdfast.wanted.ProbeOptions.CheckAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,7 +27,9 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -72,6 +81,70 @@ class HealthChecksTest {
       await().atMost(TestTimeouts.WAIT).until(() -> hasty.result(check).isPresent());
       assertThat(hasty.result(check).orElseThrow().isDown()).isTrue();
     }
+  }
+
+  @Test
+  void waitsOnlyForTheTimeoutOfTheCheckItself() throws IOException {
+    ProbeOptions hasty =
+        new ProbeOptions(
+            List.of(), "", List.of(), Optional.of(Duration.ofMillis(20)), false, List.of());
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
+      HealthCheck check = ProbeTest.with(check(silent.getLocalPort()), hasty);
+      checks.start(List.of(check), _ -> "Backend");
+      awaitDown(check, true);
+      assertThat(checks.result(check).orElseThrow().problem()).isEqualTo("no answer within 20 ms");
+    }
+  }
+
+  /// Nothing listens at the backend's own address.
+  @Test
+  void connectsToAnotherAddressOnlyWithinItsNetworks() throws IOException {
+    try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
+      Rdata own = RdataText.parse(RecordType.A, "127.0.1.1");
+      Rdata target = RdataText.parse(RecordType.CNAME, "cdn.example.");
+      Rdata other = RdataText.parse(RecordType.A, "127.0.0.1");
+      Options options =
+          check(backend.port())
+              .options()
+              .with(
+                  ProbeOptions.NONE.withAddresses(
+                      List.of(new CheckAddress(own, other), new CheckAddress(target, other))));
+      List<HealthCheck> both = List.of(options.at(own), options.at(DomainName.of("cdn.example.")));
+      checks.limitTo(List.of(Network.of("127.0.1.0/24")));
+      checks.start(both, _ -> "Backend");
+
+      awaitTrouble(checks, "2 backends are not checked");
+      assertThat(checks.trouble().orElseThrow()).contains("at 127.0.0.1", "--check-networks");
+      assertThat(backend.requests()).isEmpty();
+
+      checks.limitTo(List.of(Network.of("127.0.0.0/24")));
+      both.forEach(check -> awaitDown(check, false));
+    }
+  }
+
+  @Test
+  void hasNoResultForAFailureWhileItsMachineHasNoRoute() throws IOException {
+    AtomicBoolean hasRoute = new AtomicBoolean();
+    Probe probe = new Probe(() -> TrustedAuthorities.OF_JAVA, Map.of(), _ -> hasRoute.get());
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("::1"));
+        HealthChecks cutOff = new HealthChecks(TestPools.OFTEN, Duration.ofMillis(20), probe)) {
+      Options options = TestPools.check(silent.getLocalPort(), "/", TestPools.OFTEN).options();
+      HealthCheck check = new HealthCheck(silent.getInetAddress(), options);
+      cutOff.start(List.of(check), _ -> "Backend");
+
+      awaitTrouble(cutOff, "the planner's machine has no IPv6 route to ::1");
+      assertThat(cutOff.result(check)).isEmpty();
+
+      hasRoute.set(true);
+      await().atMost(TestTimeouts.WAIT).until(() -> cutOff.result(check).isPresent());
+      assertThat(cutOff.result(check).orElseThrow().isDown()).isTrue();
+    }
+  }
+
+  private static void awaitTrouble(HealthChecks checks, String part) {
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() -> assertThat(checks.trouble().orElse("")).contains(part));
   }
 
   @Test

@@ -167,6 +167,32 @@ class ReportedHealthTest {
   }
 
   @Test
+  void withdrawsItsVoteWhileItCannotCheckSoThatOtherPlannersDecide() {
+    health.check(pools(List.of(web)));
+    exchangeUntil(() -> isKnown(web));
+    report(other, result(web, "refused").setCheckedAfter(revision()));
+    assertThat(isDown(web)).isFalse();
+
+    checks.limitTo(List.of(Network.of("127.0.1.0/24")));
+    exchangeUntil(() -> !isKnown(web));
+    assertThat(isDown(web)).isTrue();
+
+    checks.limitTo(List.of());
+    exchangeUntil(() -> isKnown(web) && !isDown(web));
+  }
+
+  @Test
+  void withdrawsTheVoteOfItsEarlierRunIfItCannotCheck() {
+    report(planner, result(web, "refused"));
+    checks.limitTo(List.of(Network.of("127.0.1.0/24")));
+
+    health.check(pools(List.of(web)));
+
+    exchangeUntil(() -> !isKnown(web));
+    assertThat(health.trouble().orElseThrow()).contains("is not checked by this planner");
+  }
+
+  @Test
   void hasTroubleWhileTheStoreHasTooManyPlanners() {
     for (int i = 0; i < 32; i++) {
       reporters.add(other + i);

@@ -7,6 +7,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.FailurePolicy;
@@ -40,6 +41,12 @@ public final class TestPools {
     return new HealthCheck(
         InetAddress.ofLiteral("127.0.0.1"),
         new Options(Protocol.HTTP, port, "www.example", path, schedule, Optional.empty()));
+  }
+
+  /// Trusts this certificate and no other.
+  static Probe trusting(SelfSignedCertificate certificate) {
+    TrustedAuthorities authorities = TrustedAuthorities.of(certificate.trusted());
+    return new Probe(() -> authorities);
   }
 
   static DomainName owner(int index) {

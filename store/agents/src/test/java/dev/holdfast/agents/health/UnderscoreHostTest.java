@@ -9,7 +9,6 @@ import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
-import io.grpc.TlsChannelCredentials;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +36,7 @@ class UnderscoreHostTest {
   void createCertificate() throws Exception {
     SelfSignedCertificate certificate =
         SelfSignedCertificate.create(directory, "www.example", "dns:*.apps.example");
-    probe = new Probe(certificate.context()::getSocketFactory, TlsChannelCredentials::create);
+    probe = TestPools.trusting(certificate);
     String command =
         "pkcs12 -nodes -in %s -passin pass:%s -out keys.pem"
             .formatted(SelfSignedCertificate.FILE, SelfSignedCertificate.PASSWORD);
@@ -70,7 +69,7 @@ class UnderscoreHostTest {
     server.close();
   }
 
-  private void check(String host) throws IOException {
+  private void check(String host) throws IOException, NotCheckedException {
     probe.run(
         new HealthCheck(
             InetAddress.ofLiteral("127.0.0.1"), new Options(Protocol.HTTPS, port, host, "/")));

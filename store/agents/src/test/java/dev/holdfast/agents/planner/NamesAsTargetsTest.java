@@ -182,7 +182,8 @@ class NamesAsTargetsTest {
               .formatted(target, spare, first.port()));
       start("a", resolver);
       awaitValues("www", target);
-      assertThat(second.requests()).contains(spare.replaceFirst("\\.$", "/_dns"));
+      assertThat(second.requests())
+          .contains(spare.replaceFirst("\\.$", ":" + first.port() + "/_dns"));
 
       first.answerWith(503);
       awaitValues("www", spare);

@@ -92,8 +92,8 @@ public final class RunPlanner extends ClusterCommand {
       defaultValue = "2s",
       converter = Durations.Positive.class,
       description =
-          "How long a health check waits for an answer before it fails. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "How long a health check waits for an answer before it fails, unless its record set has"
+              + " a 'timeout'. Default: ${DEFAULT-VALUE}.")
   private Duration checkTimeout;
 
   @Option(
@@ -101,7 +101,7 @@ public final class RunPlanner extends ClusterCommand {
       paramLabel = "FILE",
       description =
           "A PEM file with the certificates of your own certificate authorities, for HTTPS"
-              + " and gRPC health checks. It is read once, at the start. The authorities that Java"
+              + " and gRPC health checks. It is read again when it changes. The authorities that Java"
               + " trusts stay trusted.")
   private Path checkAuthority;
 

@@ -66,7 +66,9 @@ record CheckUrl(Protocol protocol, Fields parts, String service) {
     }
     // This comes first, because the other messages would copy a password into logs.
     if (WITH_USER.matcher(text).find()) {
-      throw record.problem(KEY, "a check cannot send a user or a password; remove them");
+      throw record.problem(
+          KEY,
+          "a check cannot send a user or a password from its URL; remove them, and set the header Authorization in 'holdfast.headers'");
     }
     Matcher url = URL.matcher(text);
     if (!url.matches()) {

@@ -10,6 +10,7 @@ import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /// Reads the check of a record with pools, together with the additional options under `holdfast`.
@@ -53,15 +54,21 @@ final class HealthCheckReader {
     Fields options = record.child(OctodnsOptions.KEY).child(KEY);
     options.remarkOthers(List.of(PROTOCOL, HOST, PATH, PORT), "a health check", remarks);
     Protocol protocol = own.protocol().orElseGet(() -> protocol(options));
-    return read(owner, protocol, options, own.service(), own);
+    return read(owner, protocol, options, own.service(), own, remarks);
   }
 
-  static Options read(DomainName owner, CheckUrl url, HoldfastOptions own) {
-    return read(owner, url.protocol(), url.parts(), url.service(), own);
+  static Options read(
+      DomainName owner, CheckUrl url, HoldfastOptions own, PlanRemarks.OnFile remarks) {
+    return read(owner, url.protocol(), url.parts(), url.service(), own, remarks);
   }
 
   private static Options read(
-      DomainName owner, Protocol protocol, Fields options, String service, HoldfastOptions own) {
+      DomainName owner,
+      Protocol protocol,
+      Fields options,
+      String service,
+      HoldfastOptions own,
+      PlanRemarks.OnFile remarks) {
     boolean hasHost = protocol != Protocol.TCP || own.hasCapacity();
     String host = hasHost ? host(owner, options) : "";
     int port = options.number(PORT, 1, DefinitionLimits.HIGHEST_PORT).orElse(DEFAULT_PORT);
@@ -72,7 +79,14 @@ final class HealthCheckReader {
           case GRPC, GRPCS -> service;
         };
     return new Options(
-        protocol, port, host, path, own.schedule(), own.capacity(protocol, host, port));
+        protocol,
+        port,
+        host,
+        path,
+        own.schedule(),
+        own.capacity(protocol, host, port),
+        Optional.of(
+            new ProbeOptionsReader(own.fields(), remarks).read(protocol, own.hasCapacity())));
   }
 
   private static Protocol protocol(Fields options) {

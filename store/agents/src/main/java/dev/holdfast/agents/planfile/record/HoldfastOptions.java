@@ -11,6 +11,7 @@ import dev.holdfast.wanted.HealthCheck.Schedule;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads the key `holdfast` of a record with pools. It holds the options that octoDNS does not
 /// have.
@@ -30,11 +31,15 @@ record HoldfastOptions(Fields fields) {
   private static final String PATH = "path";
   private static final String POINTER = "pointer";
 
+  private static final List<String> KEYS =
+      Stream.concat(
+              Stream.of(PROTOCOL, SERVICE, INTERVAL, RISE, FALL, MIN_HEALTHY, POLICY, CAPACITY),
+              ProbeOptionsReader.KEYS.stream())
+          .toList();
+
   static HoldfastOptions of(Fields record) {
     Fields fields = record.child(KEY);
-    fields.allowOnly(
-        List.of(PROTOCOL, SERVICE, INTERVAL, RISE, FALL, MIN_HEALTHY, POLICY, CAPACITY),
-        "'holdfast'");
+    fields.allowOnly(KEYS, "'holdfast'");
     return new HoldfastOptions(fields);
   }
 

@@ -121,7 +121,11 @@ final class OctodnsOptions {
             ? "the answer is the value in the file: Cloudflare's proxy, which hides it, is not used"
                 + " here"
             : "octoDNS's option '%s' has no effect here".formatted(name);
-    remarks.add(value.line(), key, reason);
+    String advice =
+        ProviderChecks.equivalent(name, value)
+            .map(it -> "; the same health check settings are holdfast: " + it)
+            .orElse("");
+    remarks.add(value.line(), key, reason + advice);
   }
 
   private static boolean isTrue(YamlTree.Mapping mapping, String name) {

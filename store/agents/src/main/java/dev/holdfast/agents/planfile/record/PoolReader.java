@@ -42,6 +42,7 @@ final class PoolReader {
 
   private final Fields pools;
   private final ValueReader reader;
+  private final CheckAddresses addresses = new CheckAddresses();
 
   private PoolReader(Fields pools, ValueReader reader) {
     this.pools = pools;
@@ -75,7 +76,7 @@ final class PoolReader {
     PooledSet set = new PooledSet(lastResort, chain, own.policy(), rules, options);
     all.values().removeAll(set.allPools());
     all.keySet().forEach(pools::remarkUnused);
-    return DynamicRecord.of(source(record, reader.remarks()), owner, set);
+    return DynamicRecord.of(source(record, reader.remarks()), owner, pools.addresses.addTo(set));
   }
 
   /// Reads the options below `holdfast`, and checks that they and pools suit the record's type.
@@ -137,7 +138,11 @@ final class PoolReader {
     line(pools, name, name, DefinitionLimits.MAX_POOL_NAME);
     pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
     return pool(
-        name, pool, VALUES, reader.type(), (tree, path) -> member(Fields.of(tree, path), reader));
+        name,
+        pool,
+        VALUES,
+        reader.type(),
+        (tree, path) -> member(Fields.of(tree, path), reader, addresses));
   }
 
   /// Reads the pool whose members are listed under `key` in `parent`.
@@ -185,10 +190,11 @@ final class PoolReader {
     return text;
   }
 
-  static Pool.Member member(Fields member, ValueReader reader) {
-    member.allowOnly(List.of(VALUE, WEIGHT, STATUS), "a value of a pool");
+  static Pool.Member member(Fields member, ValueReader reader, CheckAddresses addresses) {
+    member.allowOnly(List.of(VALUE, WEIGHT, STATUS, CheckAddresses.KEY), "a value of a pool");
     int weight = member.number(WEIGHT, 1, MAX_WEIGHT).orElse(1);
     Rdata address = reader.read(member.required(VALUE), YamlPath.below(member.key(), VALUE));
+    addresses.read(member, address);
     return new Pool.Member(address, weight, status(member));
   }
 

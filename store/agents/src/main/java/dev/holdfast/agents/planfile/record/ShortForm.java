@@ -67,11 +67,13 @@ final class ShortForm {
       DomainName owner, Fields record, String valuesKey, int ttlSeconds, ValueReader reader) {
     HoldfastOptions own = PoolReader.options(record, HealthCheckReader.KEY, reader.type());
     own.refuseOptionsOfLongForm();
-    HealthCheck.Options check = HealthCheckReader.read(owner, CheckUrl.read(record), own);
+    HealthCheck.Options check =
+        HealthCheckReader.read(owner, CheckUrl.read(record), own, reader.remarks());
+    CheckAddresses addresses = new CheckAddresses();
     List<Pool> pools = new ArrayList<>();
-    pools.add(pool("main", record, valuesKey, reader));
+    pools.add(pool("main", record, valuesKey, reader, addresses));
     if (record.has(PoolReader.FALLBACK)) {
-      pools.add(pool("spare", record, PoolReader.FALLBACK, reader));
+      pools.add(pool("spare", record, PoolReader.FALLBACK, reader, addresses));
     }
     List<Rdata> usual =
         pools.stream()
@@ -96,11 +98,12 @@ final class ShortForm {
     return DynamicRecord.of(
         PoolReader.source(record, reader.remarks()),
         owner,
-        new PooledSet(lastResort, pools, own.policy(), List.of(), check));
+        addresses.addTo(new PooledSet(lastResort, pools, own.policy(), List.of(), check)));
   }
 
   /// Unlike in octoDNS's pools, `192.0.2.1` may stand for `{value: 192.0.2.1}`.
-  private static Pool pool(String name, Fields record, String key, ValueReader reader) {
+  private static Pool pool(
+      String name, Fields record, String key, ValueReader reader, CheckAddresses addresses) {
     return PoolReader.pool(
         name,
         record,
@@ -108,7 +111,7 @@ final class ShortForm {
         reader.type(),
         (tree, path) ->
             tree instanceof YamlTree.Mapping mapping
-                ? PoolReader.member(new Fields(path, mapping), reader)
+                ? PoolReader.member(new Fields(path, mapping), reader, addresses)
                 : new Pool.Member(reader.read(tree, path), 1, Pool.Status.OBEY));
   }
 }

@@ -46,6 +46,16 @@ class DefinitionLimitsTest {
             "healthcheck: http://, holdfast: {capacity: {pointer: \"/a#b\"}}", "\\n", "line break"),
         arguments(
             pool + ", holdfast: {protocol: GRPC, service: \"a#b\"}", "\\t", "control character"),
+        arguments(
+            "healthcheck: http://, holdfast: {expect_body: " + "x".repeat(255) + "#}",
+            "x",
+            "at most 255"),
+        arguments(
+            IntStream.range(0, 32)
+                .mapToObj(i -> "h" + i + ": a")
+                .collect(joining(", ", "healthcheck: http://, holdfast: {headers: {", "#}}")),
+            ", last: a",
+            "at most 32"),
         arguments(pool.replace("NAME", "x".repeat(255) + "#"), "x", "at most 255"),
         arguments(
             "healthcheck: http://, fallback: [" + spares + "#]", ", 10.9.9.9", "at most 1000"),

@@ -1,0 +1,12 @@
+package dev.holdfast.agents.health;
+
+/// The planner cannot or may not run a check. That must not count against the backend, or all pools
+/// would go down together.
+final class NotCheckedException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /// @param reason completes the phrase "The backend is not checked, because ..."
+  NotCheckedException(String reason) {
+    super(reason);
+  }
+}
