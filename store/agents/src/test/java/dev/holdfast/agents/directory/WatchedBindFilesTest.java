@@ -28,27 +28,27 @@ class WatchedBindFilesTest extends DirectoryFixture {
 
   @Test
   void otherFilesAreNoZonesWhileTheyAreWrittenOrDeleted() throws Exception {
-    write("notes.example", "# Notes\n");
+    write("notes.md", "# Notes\n");
     write("scripts/check.sh", "");
     startWithFlag(Duration.ofMinutes(1));
     assertThat(poll().zones()).isEmpty();
 
-    write("notes.example", "# More notes\n");
+    write("notes.md", "# More notes\n");
     assertThat(poll().zones()).isEmpty();
-    Files.delete(directory.resolve("notes.example"));
+    Files.delete(directory.resolve("notes.md"));
     assertThat(poll().zones()).isEmpty();
-    assertThat(logged("notes.example")).singleElement().asString().contains("not a plan file");
+    assertThat(logged("notes.md")).singleElement().asString().contains("not a plan file");
   }
 
   @Test
   void aFileThatWasReadOnceKeepsItsNamesWhateverIsWrittenIntoIt() throws Exception {
-    write("eu.example", "# Reserved\n");
+    write("eu.example", "#!/bin/sh\n");
     startWithFlag(Duration.ZERO);
     assertThat(poll().zones()).isEmpty();
     write("eu.example", ZONE.formatted(1));
     pollUntil("www.eu.example.", 1);
 
-    rename("eu.example", "<html>Bad gateway</html>\n");
+    rename("eu.example", "#!/bin/sh\n");
     DirectoryContents read = pollUntil(it -> zone(it, "eu.example.").problem().isPresent());
 
     assertThat(zone(read, "eu.example.").problem().orElseThrow()).contains("is no zone file");

@@ -33,7 +33,10 @@ public record ZoneFileHead(Kind kind, Optional<DomainName> zone) {
     /// has both errors and traces of a zone file.
     BROKEN,
 
-    /// A script, a document, or other contents without any trace of a zone file.
+    /// The file begins with `#!`.
+    SCRIPT,
+
+    /// A document, or other contents without any trace of a zone file.
     OTHER
   }
 
@@ -50,8 +53,8 @@ public record ZoneFileHead(Kind kind, Optional<DomainName> zone) {
           "(?m)^\\$(?:ORIGIN|TTL|INCLUDE|GENERATE)\\s|\\s(?i:SOA)\\s++\\S++\\s++\\S++\\s++[(\\d]"
               + "|\\sIN\\s++(?:A|AAAA|CNAME|MX|NS|PTR|SOA|SRV|TXT)\\s|\\sA\\s++\\d++\\.\\d++\\.");
 
-  /// Scripts and Markdown may quote whole zone files.
-  private static final Pattern QUOTING = Pattern.compile("(?m)\\A#!|^```");
+  /// Markdown may quote whole zone files.
+  private static final Pattern QUOTING = Pattern.compile("(?m)^```");
 
   public static ZoneFileHead of(Path file) {
     try {
@@ -89,6 +92,9 @@ public record ZoneFileHead(Kind kind, Optional<DomainName> zone) {
 
     ZoneFileHead read(Path file) throws IOException {
       String text = firstText(file);
+      if (text.startsWith("#!")) {
+        return unknown(Kind.SCRIPT);
+      }
       try {
         scan(text, Includes.beside(file));
         if (hasSoa) {

@@ -99,7 +99,8 @@ final class UnreadFiles {
       if (depth > 1 && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         list(entry, depth - 1);
       } else if (Files.isRegularFile(entry)
-          && (ZONE_NAME.matcher(name).matches() || beginsWithRecords(entry))) {
+          && ((ZONE_NAME.matcher(name).matches() && layout.skipped(List.of(entry)).isEmpty())
+              || beginsWithRecords(entry))) {
         warnings.add(
             new PlanProblem(
                 entry.toString(),

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// |---|---|
 /// | an SOA or `$ORIGIN` that confirms the zone | It is read. |
 /// | records without an SOA, or is a variant such as `eu.example.internal` | It is skipped with a warning. |
-/// | no trace of a zone file | It is skipped. |
+/// | no trace of a zone file, and is a script or has the name of another kind of file | It is skipped. |
 /// | anything else, or nothing | It is an error, because it may be damaged or half written. |
 ///
 /// Most zone files begin with `@ SOA`, and leave the zone's name to the server's configuration.
@@ -24,12 +24,22 @@ import java.util.regex.Pattern;
 /// would be zones.
 public final class BindFile {
 
-  /// The extensions of other files. The few that are also top-level domains are rare as such.
+  private static final String DOCUMENTS = "readme|changelog|contributing|license";
+
+  /// The names and extensions of other files. The few extensions that are also top-level domains
+  /// are rare as such.
   private static final Pattern NO_ZONE =
       Pattern.compile(
-          "(named|readme|changelog|contributing|license)\\..*|.*\\.(\\d++|cfg|conf|csv|db|dist|env"
-              + "|hosts|html|inc|include|ini|j2|js|json|key|keys|lock|log|new|nix|pem|private|rev|rst"
-              + "|sample|save|soa|sql|sqlite3?|state|swp|template|tmp|tmpl|toml|tpl|txt|xml)");
+          "(named|dockerfile|makefile|"
+              + DOCUMENTS
+              + ")\\..*|.*\\.(\\d++|adoc|asc|awk|bash|bat|c|cfg|cnf|conf|crt|csv|db|diff|dist|env|gif"
+              + "|go|gpg|gz|hcl|hints|hosts|html|inc|include|ini|j2|jinja|jpg|js|json|jsonnet|key|keys"
+              + "|lock|log|lua|m4|mod|new|nix|patch|pdf|pem|php|pid|png|private|ps1|rb|rev|rfc1918|rst"
+              + "|sample|save|service|soa|sql|sqlite3?|state|sum|svg|swp|tar|template|tgz|timer|tmp"
+              + "|tmpl|toml|tpl|ts|txt|xml|zip)");
+
+  /// Common extensions that are also the domains of countries.
+  private static final Pattern SOURCE_CODE = Pattern.compile("(?i).*\\.(md|mk|py|sh|tf)");
 
   private final Path file;
   private final PlanFileName name;
@@ -58,6 +68,13 @@ public final class BindFile {
         && !NO_ZONE.matcher(name.stem().toLowerCase(Locale.ROOT)).matches();
   }
 
+  /// Whether a file such as `README.md.zone` is a document, which got the extension together with
+  /// the zone files around it.
+  static boolean isDocument(Path file, PlanFileName name) {
+    return name.stem().matches("(?i)(" + DOCUMENTS + ")(\\.(md|rst|txt))?")
+        && ZoneFileHead.of(file).kind() == ZoneFileHead.Kind.OTHER;
+  }
+
   private boolean isConfirmed() {
     return head.zone()
         .map(name.zone()::equals)
@@ -70,17 +87,18 @@ public final class BindFile {
       return Optional.empty();
     }
     boolean isPlausible = isPlausible(name);
-    boolean hasDb = name.form() == PlanFileName.Form.DB;
+    boolean isShortDb = name.form() == PlanFileName.Form.DB && name.zone().labelCount() == 1;
     SkippedFile quietly = new SkippedFile(file, Optional.empty());
     SkippedFile withWarning =
         new SkippedFile(file, Optional.of(because("the file is not read, because " + lack())));
     return switch (head.kind()) {
       case SOA -> Optional.of(withWarning).filter(_ -> !isPlausible || isVariant());
       case RECORDS -> Optional.of(withWarning);
-      case BROKEN ->
+      case BROKEN -> Optional.of(quietly).filter(_ -> !isPlausible && !isShortDb);
+      case SCRIPT -> Optional.of(quietly);
+      case OTHER ->
           Optional.of(quietly)
-              .filter(_ -> !isPlausible && !(hasDb && name.zone().labelCount() == 1));
-      case OTHER -> Optional.of(quietly).filter(_ -> !(isPlausible && hasDb));
+              .filter(_ -> !isPlausible || SOURCE_CODE.matcher(name.stem()).matches());
     };
   }
 
@@ -111,7 +129,7 @@ public final class BindFile {
       case RECORDS, BROKEN ->
           "it has no SOA or $ORIGIN for zone %s; add one if it is the file of that zone"
               .formatted(zone);
-      case OTHER ->
+      case SCRIPT, OTHER ->
           "it is named after zone %s, but is no zone file in text form; restore it, or move it out of the directory"
               .formatted(zone);
     };

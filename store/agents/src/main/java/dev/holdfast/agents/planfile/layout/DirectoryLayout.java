@@ -84,7 +84,9 @@ final class DirectoryLayout extends PlanLayout {
               case YAML ->
                   Optional.of(new SkippedFile(file, Optional.empty()))
                       .filter(_ -> ForeignYaml.is(file, name));
-              case ZONE -> Optional.empty();
+              case ZONE ->
+                  Optional.of(new SkippedFile(file, Optional.empty()))
+                      .filter(_ -> BindFile.isDocument(file, name));
               case DB, BARE -> new BindFile(file, name).skipped();
             });
   }

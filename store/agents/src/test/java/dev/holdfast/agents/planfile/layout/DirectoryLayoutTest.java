@@ -68,6 +68,7 @@ class DirectoryLayoutTest {
             "zones.md", "# Zones\n```\n" + ZONE + "```\n",
             "new-zone.sh", "#!/bin/sh\ncat <<END\n" + ZONE + "END\n",
             "named.conf.local", "zone \"eu.example\" { type master; };\n",
+            "LICENSE.zone", "Apache License\nVersion 2.0\n",
             "requirements.txt", "",
             "db.eu.example.signed", ZONE,
             "docker-compose.override.yml", COMPOSE,
@@ -135,7 +136,9 @@ class DirectoryLayoutTest {
     assertError("eu.example", "\0".repeat(100), "eu.example:1: ");
     assertError("eu.example", ZONE.replace("SOA", "S0A"), "eu.example:2: ");
     assertError("eu.example", "$ORIGIN eu.exmaple.\n" + ZONE, "is that of zone eu.exmaple.");
+    assertError("eu.example", "<html>Bad gateway</html>\n", "is no zone file");
     assertError("db.eu.example", "<html>Bad gateway</html>\n", "is no zone file");
+    assertError("lan.zone", "<html>Bad gateway</html>\n", "lan.zone:1: ");
     assertError("db.lan", "", "holds no records");
     assertError("eu.example.yaml", COMPOSE, "eu.example.yaml:2: ");
     assertError("lan.yaml", "www: 192.0.2.1\napi: 192.0.2.2\n", "lan.yaml:1: ");
@@ -145,7 +148,7 @@ class DirectoryLayoutTest {
   void noFileIsSkippedInAZoneThatHasAnotherOne() throws IOException {
     write("eu.example.yaml", "api: {type: A, value: 192.0.2.2}");
 
-    assertError("eu.example", "<html>Bad gateway</html>\n", "is no zone file");
+    assertError("eu.example", "#!/bin/sh\n", "is no zone file");
     assertError("db.eu.example", "$TTL 60\n" + RECORDS, "no SOA or $ORIGIN");
   }
 
