@@ -261,7 +261,8 @@ final class CheckoutFinder implements AutoCloseable {
     Map<DomainName, List<Path>> unchanged = unchanged(snapshots, links);
     try (CommitComparison commit =
         new CommitComparison(origin.repository(), origin.head(), links)) {
-      Map<DomainName, List<Path>> expected = zonePaths.files(commit::names, unchanged.keySet());
+      Map<DomainName, List<Path>> expected = zonePaths.files(commit::names, snapshots);
+      expected.keySet().retainAll(unchanged.keySet());
       Set<DomainName> tracked = new HashSet<>(expected.keySet());
       for (Map.Entry<DomainName, List<Path>> zone : unchanged.entrySet()) {
         // A link that git does not track may lead to a file that it does.
@@ -269,7 +270,7 @@ final class CheckoutFinder implements AutoCloseable {
           tracked.add(zone.getKey());
         }
       }
-      if (tracked.isEmpty()
+      if (tracked.stream().allMatch(ZoneSnapshot.OTHERS::equals)
           && !origin.equals(withTrackedFiles)
           && !zonePaths.hasAny(commit::names)
           && !commit.hasOutdatedSubmodule()) {
@@ -298,7 +299,7 @@ final class CheckoutFinder implements AutoCloseable {
       return Map.of();
     }
     Map<DomainName, List<Path>> listed =
-        zonePaths.files(directory -> names(links.real(directory)), snapshots.keySet());
+        zonePaths.files(directory -> names(links.real(directory)), snapshots);
     Map<DomainName, List<Path>> unchanged = new HashMap<>();
     for (Map.Entry<DomainName, List<Path>> zone : listed.entrySet()) {
       ZoneSnapshot snapshot = snapshots.get(zone.getKey());

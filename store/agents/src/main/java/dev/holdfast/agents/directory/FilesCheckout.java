@@ -38,6 +38,11 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
         .inputs()
         .forEach((zone, files) ->
             snapshots.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
+    if (!directory.derivedZones().isEmpty()) {
+      snapshots.put(
+          ZoneSnapshot.OTHERS,
+          ZoneSnapshot.ofOthers(directory.layout(), directory.inputs().keySet()));
+    }
     // This comes after the stamps, and shows that they belong to the bytes that were read.
     boolean isUnchanged = directory.hasSameBytes();
     CheckoutFinder finder =
@@ -55,7 +60,21 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
                   found.isUnordered() ? CheckoutResult.UNORDERED : checkoutResult,
                   directory.source().path()));
     }
-    return new FilesCheckout(finder, found, zones);
+    return new FilesCheckout(finder, found, withDerived(zones, directory.derivedZones()));
+  }
+
+  private static SortedTable<DomainName, DirectoryContents.Zone> withDerived(
+      SortedTable<DomainName, DirectoryContents.Zone> ofFiles, Set<DomainName> derived) {
+    if (derived.isEmpty()) {
+      return ofFiles;
+    }
+    SortedTable<DomainName, DirectoryContents.Zone> zones = ofFiles.minus(ZoneSnapshot.OTHERS);
+    DirectoryContents.Zone forward =
+        DerivedVersions.ofForward(zones, ofFiles.get(ZoneSnapshot.OTHERS));
+    for (DomainName zone : derived) {
+      zones = zones.plus(zone, DerivedVersions.joined(zones.getOrDefault(zone, forward), forward));
+    }
+    return zones;
   }
 
   private static DirectoryContents.Zone describe(CheckoutResult checkoutResult, Path path) {

@@ -103,6 +103,19 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     }
   }
 
+  /// Makes the searches also look for files of zones that are not among `known`. [#describe] gives
+  /// the result under the name [ZoneSnapshot#OTHERS].
+  void putOthers(PlanLayout layout, Set<DomainName> known) {
+    ZoneSnapshot before = snapshots.get(ZoneSnapshot.OTHERS);
+    if (before == null || before.layout() != layout || !before.known().equals(known)) {
+      remove(ZoneSnapshot.OTHERS);
+      put(
+          ZoneSnapshot.OTHERS,
+          PlannedContents.NONE,
+          Optional.of(ZoneSnapshot.ofOthers(layout, known)));
+    }
+  }
+
   void remove(DomainName name) {
     zones = zones.minus(name);
     snapshots = snapshots.minus(name);

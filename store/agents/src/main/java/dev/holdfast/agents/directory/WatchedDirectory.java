@@ -1,6 +1,7 @@
 package dev.holdfast.agents.directory;
 
 import dev.holdfast.agents.planfile.CombinedZones;
+import dev.holdfast.agents.planfile.ReverseZones;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.PlanSource;
@@ -47,7 +48,8 @@ import java.util.concurrent.TimeoutException;
 /// - It finds the commit or version number of the new contents, and publishes the result.
 ///
 /// Zones are independent. If the files of a zone are invalid, half written or unreadable, that zone
-/// keeps its last good contents and gets a problem, while the other zones go on.
+/// keeps its last good contents and gets a problem, while the other zones go on. Only reverse zones
+/// with derived PTR records depend on others; see [ReverseZones] and [DerivedVersions].
 ///
 /// For example, a deployment renames a new `eu.example.yaml` into place, and overwrites
 /// `us.example.yaml` in place. The next poll reads the first file at once. The second file may be
@@ -88,6 +90,9 @@ public final class WatchedDirectory implements AutoCloseable {
   private final Map<DomainName, Zone> zones = new HashMap<>();
   private final CombinedZones combined =
       new CombinedZones(remark -> DirectoryLog.warn(List.of(remark)));
+  private final ReverseZones reverse =
+      new ReverseZones(combined, remark -> DirectoryLog.warn(List.of(remark)));
+  private final DerivedVersions derivedVersions = new DerivedVersions(reverse);
 
   /// The zones that have to be checked as soon as their running check has ended.
   private final Set<DomainName> due = ConcurrentHashMap.newKeySet();
@@ -211,6 +216,11 @@ public final class WatchedDirectory implements AutoCloseable {
     return zones.values().stream().mapToLong(zone -> zone.watched.entriesRead()).sum();
   }
 
+  /// See [ReverseZones#namesVisited].
+  long namesSearchedForAddresses() {
+    return reverse.namesVisited();
+  }
+
   private boolean isSmall() {
     return Math.max(entries, files) <= SMALL_DIRECTORY;
   }
@@ -299,6 +309,7 @@ public final class WatchedDirectory implements AutoCloseable {
           Zone zone = new Zone(name);
           zone.watched = watch(zonePath);
           combined.expect(name);
+          reverse.announce(name);
           touched.add(name);
           return zone;
         });
@@ -449,9 +460,10 @@ public final class WatchedDirectory implements AutoCloseable {
     touched.add(zone.name);
     if (state.hasFiles() && !before.hasFiles()) {
       combined.expect(zone.name);
+      reverse.announce(zone.name);
     }
     if (!state.hasFiles() || contents.orElse(null) != before.contents().orElse(null)) {
-      combined.offer(zone.name, contents);
+      reverse.offer(zone.name, contents);
       if (!remarks(contents).equals(remarks(before.contents()))) {
         DirectoryLog.warn(remarks(contents));
       }
@@ -505,14 +517,30 @@ public final class WatchedDirectory implements AutoCloseable {
   }
 
   private void combine() {
-    touched.addAll(combined.combine());
+    if (!isListed) {
+      return;
+    }
+    Set<DomainName> derivedBefore = reverse.derived();
+    touched.addAll(reverse.combine(layout));
+    if (reverse.derived() != derivedBefore) {
+      derivedVersions.retain(reverse.derived());
+      // Without its derived records, a zone has other contents than its version had.
+      derivedBefore.stream()
+          .filter(it -> !reverse.derived().contains(it))
+          .forEach(checkouts::remove);
+    }
     for (DomainName name : touched) {
       Zone zone = zones.get(name);
-      if (zone == null || !combined.isRead(name)) {
+      if (zone == null || !zone.state.hasFiles() || !combined.isRead(name)) {
         checkouts.remove(name);
       } else if (combined.conflict(name).isEmpty()) {
         zone.state.contents().ifPresent(it -> checkouts.put(name, it, zone.state.snapshot()));
       }
+    }
+    if (reverse.derived().isEmpty()) {
+      checkouts.remove(ZoneSnapshot.OTHERS);
+    } else if (!touched.isEmpty()) {
+      checkouts.putOthers(layout, reverse.withFiles());
     }
   }
 
@@ -531,13 +559,12 @@ public final class WatchedDirectory implements AutoCloseable {
   private void publish() {
     SortedTable<DomainName, DirectoryContents.Zone> table = result.zones();
     for (DomainName name : touched) {
-      Zone zone = zones.get(name);
-      if (zone == null || !zone.state.hasFiles()) {
-        table = table.minus(name);
-      } else {
-        DirectoryContents.Zone now = describe(zone);
-        table = now.equals(table.get(name)) ? table : table.plus(name, now);
+      if (!reverse.derived().contains(name)) {
+        table = with(table, name, describeFiles(name));
       }
+    }
+    if (!touched.isEmpty() && !reverse.derived().isEmpty()) {
+      table = withDerived(table);
     }
     touched.clear();
     DirectoryLog.waiting(newlyAwaited);
@@ -555,6 +582,40 @@ public final class WatchedDirectory implements AutoCloseable {
       hasLoggedEmpty = true;
       DirectoryLog.empty();
     }
+  }
+
+  private SortedTable<DomainName, DirectoryContents.Zone> withDerived(
+      SortedTable<DomainName, DirectoryContents.Zone> others) {
+    DirectoryContents.Zone forward =
+        DerivedVersions.ofForward(
+            others, checkouts.describe(ZoneSnapshot.OTHERS, true, Optional.empty()));
+    SortedTable<DomainName, DirectoryContents.Zone> table = others;
+    for (DomainName name : reverse.derived()) {
+      table =
+          with(
+              table,
+              name,
+              Optional.of(derivedVersions.describe(name, describeFiles(name), forward)));
+    }
+    return table;
+  }
+
+  /// Returns the same table if it has that status already.
+  private static SortedTable<DomainName, DirectoryContents.Zone> with(
+      SortedTable<DomainName, DirectoryContents.Zone> table,
+      DomainName name,
+      Optional<DirectoryContents.Zone> status) {
+    if (status.equals(Optional.ofNullable(table.get(name)))) {
+      return table;
+    }
+    return status.map(it -> table.plus(name, it)).orElseGet(() -> table.minus(name));
+  }
+
+  /// The result is empty if the zone has no files.
+  private Optional<DirectoryContents.Zone> describeFiles(DomainName name) {
+    return Optional.ofNullable(zones.get(name))
+        .filter(it -> it.state.hasFiles())
+        .map(this::describe);
   }
 
   /// Also logs the problems of the zone if they have changed.

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /// Assigns the plan files of a layout to their zones by their names, on the disk or in a commit.
 final class ZonePaths {
@@ -39,12 +39,27 @@ final class ZonePaths {
   }
 
   /// The plan files of the wanted zones. A split zone without files is given as its directory.
-  Map<DomainName, List<Path>> files(Directories directories, Set<DomainName> wanted)
+  Map<DomainName, List<Path>> files(Directories directories, Map<DomainName, ZoneSnapshot> wanted)
       throws IOException {
+    Map<DomainName, List<Path>> files = filesOf(directories, wanted::containsKey);
+    ZoneSnapshot others = wanted.get(ZoneSnapshot.OTHERS);
+    if (others != null) {
+      files.put(
+          ZoneSnapshot.OTHERS,
+          filesOf(directories, zone -> !others.known().contains(zone)).values().stream()
+              .filter(own -> layout.skipped(own).isEmpty())
+              .flatMap(List::stream)
+              .toList());
+    }
+    return files;
+  }
+
+  private Map<DomainName, List<Path>> filesOf(
+      Directories directories, Predicate<DomainName> isWanted) throws IOException {
     Map<DomainName, List<Path>> files = new HashMap<>();
     for (TopEntry topEntry : topEntries(directories)) {
       for (DomainName zone : topEntry.zones()) {
-        if (wanted.contains(zone)) {
+        if (isWanted.test(zone)) {
           files
               .computeIfAbsent(zone, _ -> new ArrayList<>(1))
               .addAll(filesAt(topEntry, directories));

@@ -35,6 +35,7 @@ final class ContentsBuilder {
   private final Map<DomainName, PlanLayout.Input> sources = new HashMap<>();
   private final Set<DomainName> shared = new HashSet<>();
   private final Set<DomainName> skipped = new HashSet<>();
+  private final SortedMap<DomainName, Map<RecordType, Integer>> ptrPriorities = new TreeMap<>();
   private boolean keepsNameServers;
 
   ContentsBuilder(DomainName zone) {
@@ -75,6 +76,9 @@ final class ContentsBuilder {
         case PlannedRecord.KeptName _ -> skip(owner);
       }
     }
+    if (!entry.ptrPriorities().isEmpty()) {
+      ptrPriorities.computeIfAbsent(owner, _ -> new HashMap<>()).putAll(entry.ptrPriorities());
+    }
     if (entry.records().isEmpty() || !sets.isEmpty()) {
       add(owner, sets, source);
     }
@@ -91,6 +95,9 @@ final class ContentsBuilder {
       } else {
         endpoints.put(owner, rest);
       }
+    }
+    if (ptrPriorities.containsKey(owner)) {
+      ptrPriorities.get(owner).remove(type);
     }
     if (pools.containsKey(owner)) {
       pools.get(owner).removeIf(set -> set.stated().type().equals(type));
@@ -170,6 +177,7 @@ final class ContentsBuilder {
         files,
         List.of(),
         List.of(),
-        remarks);
+        remarks,
+        SortedTable.copyOf(ptrPriorities));
   }
 }

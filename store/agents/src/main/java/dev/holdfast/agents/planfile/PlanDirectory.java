@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class PlanDirectory {
   private final PlanSource source;
   private final Positions positions;
   private final CombinedZones combined = new CombinedZones(remarks::add);
+  private final ReverseZones reverse = new ReverseZones(combined, remarks::add);
 
   /// The checksum of each file, from before it was read.
   private final Map<Path, Long> checksums = new HashMap<>();
@@ -133,17 +135,17 @@ public final class PlanDirectory {
 
   /// The zones without errors and all remarks, also after a reading that has failed.
   public PlannedContents readSoFar() {
-    combined.combine();
+    reverse.combine(layout);
     return combined.contents().withNotes(included, ignored, remarks);
   }
 
-  /// The contents of one of the zones of [#readSoFar].
+  /// The contents of one of the zones of [#readSoFar], without derived records.
   public PlannedContents contentsOf(DomainName zone) {
-    return combined.contentsOf(zone);
+    return reverse.statedIn(zone);
   }
 
   public boolean hasYaml(DomainName zone) {
-    return !files.get(zone).stream().allMatch(PlanFileName::isZoneFile);
+    return files.containsKey(zone) && !files.get(zone).stream().allMatch(PlanFileName::isZoneFile);
   }
 
   /// All plan files and included files, also those with errors.
@@ -151,9 +153,16 @@ public final class PlanDirectory {
     return checksums.keySet();
   }
 
-  /// All zones that have files.
+  /// All zones that have files or derived records.
   public Set<DomainName> zones() {
-    return files.keySet();
+    Set<DomainName> zones = new LinkedHashSet<>(files.keySet());
+    zones.addAll(reverse.derived());
+    return zones;
+  }
+
+  /// See [ReverseZones#derived].
+  public Set<DomainName> derivedZones() {
+    return reverse.derived();
   }
 
   /// See [#read(PlanSource)].
@@ -175,14 +184,15 @@ public final class PlanDirectory {
         .forEach(
             own -> own.forEach(file -> checksums.computeIfAbsent(file, PlanDirectory::checksum)));
     layout.missing(files.keySet()).forEach(problems::add);
+    files.keySet().forEach(reverse::announce);
     for (Map.Entry<DomainName, SortedSet<Path>> zone : files.entrySet()) {
       readZone(zone.getKey(), zone.getValue())
-          .ifPresent(contents -> combined.offer(zone.getKey(), Optional.of(contents)));
+          .ifPresent(contents -> reverse.offer(zone.getKey(), Optional.of(contents)));
     }
     noteSkipped();
     problems.throwIfAny();
-    combined.combine();
-    files.keySet().forEach(zone -> combined.conflict(zone).ifPresent(problems::add));
+    reverse.combine(layout);
+    zones().forEach(zone -> combined.conflict(zone).ifPresent(problems::add));
     PlannedContents all = combined.contents();
     PlanSize.problem(all.endpoints()).ifPresent(reason -> problem(position, reason));
     problems.throwIfAny();

@@ -215,7 +215,8 @@ public final class ZoneReader {
             read.files().equals(last.files()) ? last.files() : read.files(),
             List.of(),
             List.of(),
-            read.remarks());
+            read.remarks(),
+            TableChanges.sharing(last.ptrPriorities(), read.ptrPriorities(), Object::equals));
     return next.hasTablesAndFilesOf(last) && next.remarks().equals(last.remarks()) ? last : next;
   }
 }

@@ -12,7 +12,8 @@
 ///    [dev.holdfast.agents.planfile.record] reads its record sets.
 /// 4. `ContentsBuilder` collects the entries of one zone into
 ///    [dev.holdfast.agents.planfile.contents], and [dev.holdfast.agents.planfile.CombinedZones]
-///    joins all zones.
+///    joins all zones. On the way, [dev.holdfast.agents.planfile.ReverseZones] adds derived PTR
+///    records.
 ///
 /// Each step reports to [dev.holdfast.agents.planfile.problem]. Of the subpackages, only
 /// [dev.holdfast.agents.planfile.check] depends on this one.

@@ -2,11 +2,19 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.layout.NumberFile;
 import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.layout.ReverseTree;
+import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Seconds;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -64,12 +72,38 @@ public final class PlanFileOptions {
   private boolean readsBindNames;
 
   @Option(
+      names = "--auto-ptr",
+      paramLabel = "ZONE",
+      split = ",",
+      converter = ReverseZone.class,
+      description =
+          "Derive the PTR records of these reverse zones from the A and AAAA records of all plan files in the directory. A PTR record in a file wins. Default: none.")
+  private List<DomainName> autoPtrZones = new ArrayList<>();
+
+  @Option(
       names = "--files-number",
       paramLabel = "NUMBER",
       converter = FilesNumber.class,
       description =
           "The number of this version of the plan files, such as that of the build that generated them. Files with a higher number are newer. Default: the number in the file holdfast.version beside them, or else their git commit decides.")
   private Long filesNumber;
+
+  static final class ReverseZone implements ITypeConverter<DomainName> {
+    @Override
+    public DomainName convert(String text) {
+      try {
+        DomainName zone = DomainName.of(text);
+        if (ReverseTree.isNetwork(zone)) {
+          return zone;
+        }
+      } catch (InvalidRecordException invalid) {
+        throw new TypeConversionException(invalid.getMessage());
+      }
+      throw new TypeConversionException(
+          "'%s' is not the reverse zone of a network; write it like 2.0.192.in-addr.arpa., 0/26.2.0.192.in-addr.arpa. or 8.b.d.0.1.0.0.2.ip6.arpa."
+              .formatted(text));
+    }
+  }
 
   static final class FilesNumber implements ITypeConverter<Long> {
     @Override
@@ -89,6 +123,11 @@ public final class PlanFileOptions {
   }
 
   public PlanSource source(Path path) {
+    if (!autoPtrZones.isEmpty() && (Files.isRegularFile(path) || SplitZone.isNamedAsOne(path))) {
+      throw CommandException.usage(
+          "--auto-ptr needs the directory with the plan files of all zones, and %s is none. In a configuration of octoDNS, use the source auto-arpa instead."
+              .formatted(path));
+    }
     return new PlanSource(
         path,
         octodnsRoot,
@@ -96,6 +135,7 @@ public final class PlanFileOptions {
         skipsInvalid,
         keepsNameServers,
         filesNumber == null ? OptionalLong.empty() : OptionalLong.of(filesNumber),
-        readsBindNames);
+        readsBindNames,
+        Set.copyOf(autoPtrZones));
   }
 }

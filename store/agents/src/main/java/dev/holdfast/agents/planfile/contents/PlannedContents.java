@@ -41,6 +41,8 @@ import java.util.stream.Stream;
 ///   in the directory of a split zone
 /// @param ignored the files in the same directory that are not plan files
 /// @param remarks what was left out of the files, or looks wrong in them
+/// @param ptrPriorities by owner name and type, octoDNS's `auto_arpa_priority`. Only the contents
+///   of a single zone have them
 public record PlannedContents(
     SortedTable<DomainName, RecordSets> endpoints,
     SortedTable<DomainName, SequencedSet<RecordType>> kept,
@@ -49,7 +51,8 @@ public record PlannedContents(
     List<String> files,
     List<Path> included,
     List<String> ignored,
-    List<PlanProblem> remarks) {
+    List<PlanProblem> remarks,
+    SortedTable<DomainName, Map<RecordType, Integer>> ptrPriorities) {
 
   /// The contents of no files at all.
   public static final PlannedContents NONE =
@@ -69,6 +72,18 @@ public record PlannedContents(
     included = List.copyOf(included);
     ignored = List.copyOf(ignored);
     remarks = List.copyOf(remarks);
+  }
+
+  public PlannedContents(
+      SortedTable<DomainName, RecordSets> endpoints,
+      SortedTable<DomainName, SequencedSet<RecordType>> kept,
+      SortedTable<DomainName, List<DynamicRecord>> pools,
+      Set<DomainName> zones,
+      List<String> files,
+      List<Path> included,
+      List<String> ignored,
+      List<PlanProblem> remarks) {
+    this(endpoints, kept, pools, zones, files, included, ignored, remarks, SortedTable.empty());
   }
 
   /// Whether the files name no endpoint at all. Such contents change nothing.
@@ -152,7 +167,8 @@ public record PlannedContents(
         files,
         included,
         ignored,
-        remarks);
+        remarks,
+        ptrPriorities);
   }
 
   private static <V> SortedTable<DomainName, V> part(
@@ -189,19 +205,21 @@ public record PlannedContents(
         files,
         included,
         ignored,
-        remarks);
+        remarks,
+        ptrPriorities);
   }
 
   public PlannedContents withTables(
       SortedTable<DomainName, RecordSets> endpoints,
       SortedTable<DomainName, SequencedSet<RecordType>> kept,
       SortedTable<DomainName, List<DynamicRecord>> pools) {
-    return new PlannedContents(endpoints, kept, pools, zones, files, included, ignored, remarks);
+    return new PlannedContents(
+        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities);
   }
 
   public PlannedContents withFiles(Set<DomainName> otherZones, List<String> others) {
     return new PlannedContents(
-        endpoints, kept, pools, otherZones, others, included, ignored, remarks);
+        endpoints, kept, pools, otherZones, others, included, ignored, remarks, ptrPriorities);
   }
 
   /// Compares the tables by identity, and therefore in constant time.
@@ -209,13 +227,15 @@ public record PlannedContents(
     return endpoints == other.endpoints
         && kept == other.kept
         && pools == other.pools
+        && ptrPriorities == other.ptrPriorities
         && zones == other.zones
         && files == other.files;
   }
 
   public PlannedContents withNotes(
       List<Path> included, List<String> ignored, List<PlanProblem> remarks) {
-    return new PlannedContents(endpoints, kept, pools, zones, files, included, ignored, remarks);
+    return new PlannedContents(
+        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities);
   }
 
   /// The endpoints of these contents that are new or different compared with `before`.
@@ -259,7 +279,8 @@ public record PlannedContents(
         complete = complete.plus(owner, completed(owner, planned, types, endpoint.getValue()));
       }
     }
-    return new PlannedContents(complete, newKept, pools, zones, files, included, ignored, remarks);
+    return new PlannedContents(
+        complete, newKept, pools, zones, files, included, ignored, remarks, ptrPriorities);
   }
 
   /// These contents, with the record sets of `others` at their endpoints.
@@ -273,7 +294,8 @@ public record PlannedContents(
         files,
         included,
         ignored,
-        remarks);
+        remarks,
+        ptrPriorities);
   }
 
   /// The desired state of one endpoint of the files, as a plan states it.

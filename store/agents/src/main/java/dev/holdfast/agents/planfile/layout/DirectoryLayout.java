@@ -17,11 +17,13 @@ final class DirectoryLayout extends PlanLayout {
   private final Path top;
   private final YamlOptions options;
   private final boolean readsBindNames;
+  private final Set<DomainName> autoPtrZones;
 
   DirectoryLayout(PlanSource source) {
     this.top = source.path();
     this.options = source.options();
     this.readsBindNames = source.readsBindNames();
+    this.autoPtrZones = source.autoPtrZones();
   }
 
   @Override
@@ -93,6 +95,21 @@ final class DirectoryLayout extends PlanLayout {
 
   private static boolean isInSplitZone(Path file) {
     return SplitZone.isNamedAsOne(file.toAbsolutePath().getParent());
+  }
+
+  @Override
+  public AutoPtr autoPtr() {
+    return AutoPtr.withTtl(options.defaultTtlSeconds());
+  }
+
+  @Override
+  public Set<DomainName> autoPtrZones() {
+    return autoPtrZones;
+  }
+
+  @Override
+  public Optional<List<RecordFilter>> autoPtrFilters(DomainName zone, List<String> files) {
+    return autoPtrZones.contains(zone) ? Optional.of(List.of()) : Optional.empty();
   }
 
   @Override

@@ -28,6 +28,7 @@ public record OctodnsConfiguration(
     Map<DomainName, DomainName> aliases,
     Map<DomainName, OctodnsProcessors> aliasProcessors,
     List<Wildcard> wildcards,
+    AutoPtr autoPtr,
     List<PlanProblem> remarks,
     List<Path> included) {
 
@@ -38,11 +39,13 @@ public record OctodnsConfiguration(
 
   /// An entry below `zones`.
   ///
+  /// @param hasAutoArpa whether `auto-arpa` is among its sources
   /// @param problems the parts of the entry that are invalid or not supported
   /// @param withoutFiles for each source that needs a file of the zone, what to report if it has
   ///   none
   record Zone(
       List<Provider> sources,
+      boolean hasAutoArpa,
       OctodnsProcessors processors,
       List<PlanProblem> problems,
       Map<Provider, PlanProblem> withoutFiles) {}

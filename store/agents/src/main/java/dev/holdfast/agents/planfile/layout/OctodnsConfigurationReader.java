@@ -81,6 +81,9 @@ final class OctodnsConfigurationReader {
   private final Map<DomainName, OctodnsProcessors> aliasProcessors = new LinkedHashMap<>();
   private final List<Wildcard> wildcards = new ArrayList<>();
 
+  /// It is read only if a zone needs it.
+  private Optional<AutoPtr> autoPtr = Optional.empty();
+
   private OctodnsConfigurationReader(PlanSource source, Fields root) {
     this.source = source;
     this.file = source.path().toString();
@@ -131,7 +134,13 @@ final class OctodnsConfigurationReader {
     }
     checkAliases(all);
     return new OctodnsConfiguration(
-        zones, aliases, aliasProcessors, wildcards, remarks.all(), included);
+        zones,
+        aliases,
+        aliasProcessors,
+        wildcards,
+        autoPtr.orElse(AutoPtr.DEFAULT),
+        remarks.all(),
+        included);
   }
 
   private static DomainName zoneName(String text, Fields parent, String key) {
@@ -147,7 +156,7 @@ final class OctodnsConfigurationReader {
     if (!isDryRun(entry)) {
       aliases.put(zone, zoneName(entry.text(List.of("alias")), entry, "alias"));
     } else {
-      zones.put(zone, new Zone(List.of(), OctodnsProcessors.NONE, List.of(), Map.of()));
+      zones.put(zone, new Zone(List.of(), false, OctodnsProcessors.NONE, List.of(), Map.of()));
     }
   }
 
@@ -176,14 +185,20 @@ final class OctodnsConfigurationReader {
     List<Provider> sources = new ArrayList<>();
     List<PlanProblem> problems = new ArrayList<>();
     OctodnsProcessors processors = global;
+    boolean hasAutoArpa = false;
     try {
       if (isDryRun(entry)) {
-        return new Zone(List.of(), OctodnsProcessors.NONE, List.of(), Map.of());
+        return new Zone(List.of(), false, OctodnsProcessors.NONE, List.of(), Map.of());
       }
       entry.required("sources");
       for (String name : names(entry, "sources")) {
         try {
-          sources.add(provider(entry, name));
+          if (name.equals(AutoPtr.SOURCE) && !root.child("providers").has(name)) {
+            hasAutoArpa = true;
+            readAutoPtr(entry);
+          } else {
+            sources.add(provider(entry, name));
+          }
         } catch (YamlProblem problem) {
           problems.add(problem.in(file));
         }
@@ -197,9 +212,19 @@ final class OctodnsConfigurationReader {
     }
     return new Zone(
         sources,
+        hasAutoArpa,
         processors,
         problems,
         problems.isEmpty() ? withoutFiles(entry, sources) : Map.of());
+  }
+
+  private void readAutoPtr(Fields zone) {
+    autoPtr = autoPtr.or(() -> AutoPtr.read(root.child("manager"), file, remarks::add));
+    if (autoPtr.isEmpty()) {
+      throw zone.problem(
+          "sources",
+          "the source 'auto-arpa' is switched off; add 'auto_arpa: true' below 'manager'");
+    }
   }
 
   private boolean isDryRun(Fields entry) {

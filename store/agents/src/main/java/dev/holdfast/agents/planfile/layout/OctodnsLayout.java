@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The layout that an [OctodnsConfiguration] describes. It selects the files that octoDNS reads.
@@ -86,6 +88,47 @@ final class OctodnsLayout extends PlanLayout {
   }
 
   @Override
+  public AutoPtr autoPtr() {
+    return configuration.autoPtr();
+  }
+
+  @Override
+  public Set<DomainName> autoPtrZones() {
+    return configuration.zones().entrySet().stream()
+        .filter(zone -> zone.getValue().hasAutoArpa() && ReverseTree.isNetwork(zone.getKey()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public Optional<List<RecordFilter>> autoPtrFilters(DomainName zone, List<String> files) {
+    return entryOf(zone, files.stream().map(Path::of).toList())
+        .or(() -> candidates(zone).filter(Zone::hasAutoArpa).findFirst())
+        .filter(entry -> entry.hasAutoArpa() && ReverseTree.isNetwork(zone))
+        .map(entry -> entry.processors().filters());
+  }
+
+  @Override
+  public Optional<PlanProblem> problemOf(DomainName zone, boolean hasFiles) {
+    return Optional.ofNullable(configuration.zones().get(zone))
+        .flatMap(entry -> (hasFiles ? entry.problems().stream() : withoutFiles(entry)).findFirst());
+  }
+
+  private static Stream<PlanProblem> withoutFiles(Zone entry) {
+    return Stream.concat(entry.problems().stream(), entry.withoutFiles().values().stream());
+  }
+
+  /// Of several wildcards, the first one whose sources have a file of the zone applies.
+  private Optional<Zone> entryOf(DomainName zone, Collection<Path> files) {
+    return candidates(zone)
+        .filter(entry ->
+            entry.sources().stream()
+                .anyMatch(source ->
+                    files.stream().anyMatch(file -> source.has(file) || source.isShared(file))))
+        .findFirst();
+  }
+
+  @Override
   public List<PlanProblem> remarks() {
     return configuration.remarks();
   }
@@ -94,24 +137,15 @@ final class OctodnsLayout extends PlanLayout {
   public List<PlanProblem> missing(Set<DomainName> found) {
     return configuration.zones().entrySet().stream()
         .filter(zone -> !found.contains(zone.getKey()))
-        .flatMap(zone ->
-            Stream.concat(
-                zone.getValue().problems().stream(),
-                zone.getValue().withoutFiles().values().stream()))
+        .flatMap(zone -> withoutFiles(zone.getValue()))
         .toList();
   }
 
-  /// Of several wildcards, the first one whose sources have a file of the zone applies.
   @Override
   public Rules rules(DomainName zone, SortedSet<Path> files) {
     OctodnsProcessors own =
         configuration.aliasProcessors().getOrDefault(zone, OctodnsProcessors.NONE);
-    return candidates(configuration.aliases().getOrDefault(zone, zone))
-        .filter(entry ->
-            entry.sources().stream()
-                .anyMatch(source ->
-                    files.stream().anyMatch(file -> source.has(file) || source.isShared(file))))
-        .findFirst()
+    return entryOf(configuration.aliases().getOrDefault(zone, zone), files)
         .map(entry ->
             new ZoneRules(entry, entry.processors().and(own), problems(zone, entry, files)))
         .orElseThrow();
@@ -164,7 +198,7 @@ final class OctodnsLayout extends PlanLayout {
 
     @Override
     public List<RecordType> keptTypes() {
-      return processors.filters().stream().flatMap(RecordFilter::keptTypes).sorted().toList();
+      return RecordFilter.keptTypes(processors.filters());
     }
 
     private YamlOptions options(Provider source) {

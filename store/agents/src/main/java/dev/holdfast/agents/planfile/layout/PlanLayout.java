@@ -75,6 +75,23 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
     return List.of();
   }
 
+  /// How PTR records are derived, in the zones that ask for that.
+  public abstract AutoPtr autoPtr();
+
+  /// The zones that get derived PTR records even if they have no files.
+  public abstract Set<DomainName> autoPtrZones();
+
+  /// The filters that the derived PTR records of a zone have to pass. The result is empty if the
+  /// zone gets no such records.
+  ///
+  /// @param files the zone's own files, as far as they are known
+  public abstract Optional<List<RecordFilter>> autoPtrFilters(DomainName zone, List<String> files);
+
+  /// The first reason why a zone that the configuration lists cannot be read at all.
+  public Optional<PlanProblem> problemOf(DomainName zone, boolean hasFiles) {
+    return Optional.empty();
+  }
+
   /// The remarks on the configuration.
   public abstract List<PlanProblem> remarks();
 

@@ -1,9 +1,11 @@
 package dev.holdfast.agents.planfile.layout;
 
+import dev.holdfast.record.DomainName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /// The plan files that a user has named, with the flags that decide how they are read.
 ///
@@ -16,6 +18,7 @@ import java.util.OptionalLong;
 ///   stay
 /// @param number gives the files their order, in place of a [NumberFile] or a commit
 /// @param readsBindNames whether each [BindFile] of a directory is read
+/// @param autoPtrZones the reverse zones of a directory that get derived PTR records
 public record PlanSource(
     Path path,
     Path octodnsRoot,
@@ -23,7 +26,8 @@ public record PlanSource(
     boolean skipsInvalid,
     boolean keepsNameServers,
     OptionalLong number,
-    boolean readsBindNames) {
+    boolean readsBindNames,
+    Set<DomainName> autoPtrZones) {
 
   public PlanSource(
       Path path,
@@ -32,7 +36,15 @@ public record PlanSource(
       boolean skipsInvalid,
       boolean keepsNameServers,
       OptionalLong number) {
-    this(path, octodnsRoot, defaultTtlSeconds, skipsInvalid, keepsNameServers, number, false);
+    this(
+        path,
+        octodnsRoot,
+        defaultTtlSeconds,
+        skipsInvalid,
+        keepsNameServers,
+        number,
+        false,
+        Set.of());
   }
 
   public PlanSource(
@@ -52,12 +64,32 @@ public record PlanSource(
         skipsInvalid,
         keepsNameServers,
         number,
-        readsBindNames);
+        readsBindNames,
+        autoPtrZones);
   }
 
   public PlanSource withBindNames() {
     return new PlanSource(
-        path, octodnsRoot, defaultTtlSeconds, skipsInvalid, keepsNameServers, number, true);
+        path,
+        octodnsRoot,
+        defaultTtlSeconds,
+        skipsInvalid,
+        keepsNameServers,
+        number,
+        true,
+        autoPtrZones);
+  }
+
+  public PlanSource withAutoPtr(Set<DomainName> zones) {
+    return new PlanSource(
+        path,
+        octodnsRoot,
+        defaultTtlSeconds,
+        skipsInvalid,
+        keepsNameServers,
+        number,
+        readsBindNames,
+        zones);
   }
 
   public YamlOptions options() {

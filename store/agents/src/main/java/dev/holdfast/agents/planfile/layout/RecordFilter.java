@@ -121,7 +121,11 @@ public record RecordFilter(
   }
 
   /// The types whose live record sets stay at every name of the files.
-  Stream<RecordType> keptTypes() {
+  public static List<RecordType> keptTypes(List<RecordFilter> filters) {
+    return filters.stream().flatMap(RecordFilter::typesToKeep).sorted().toList();
+  }
+
+  private Stream<RecordType> typesToKeep() {
     if (!isByType || !keepsLive) {
       return Stream.empty();
     }

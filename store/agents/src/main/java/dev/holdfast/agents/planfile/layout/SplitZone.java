@@ -15,7 +15,7 @@ public final class SplitZone {
 
   private SplitZone() {}
 
-  static boolean isNamedAsOne(Path directory) {
+  public static boolean isNamedAsOne(Path directory) {
 
     String name = name(directory);
     return name.length() > 1 && name.endsWith(".") && !name.startsWith(".");

@@ -8,6 +8,7 @@ import dev.holdfast.agents.planfile.yaml.YamlTree;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// Reads the key `octodns` of a record set, which has options for octoDNS and its providers. The
 /// options that decide whether the record is published are followed. All others are ignored with a
@@ -19,7 +20,23 @@ final class OctodnsOptions {
   /// The provider name that stands for Holdfast in the lists `included` and `excluded`.
   private static final String PROVIDER = "holdfast";
 
+  private static final String PRIORITY = "auto_arpa_priority";
+
   private OctodnsOptions() {}
+
+  /// The priority that a record set has among the names of its addresses, if it states one.
+  static Optional<Integer> ptrPriority(YamlTree record) {
+    return record instanceof YamlTree.Mapping mapping
+            && mapping.entries().get(KEY) instanceof YamlTree.Mapping options
+        ? Optional.ofNullable(options.entries().get(PRIORITY)).flatMap(OctodnsOptions::priority)
+        : Optional.empty();
+  }
+
+  private static Optional<Integer> priority(YamlTree value) {
+    return value instanceof YamlTree.Text text && text.text().matches("-?[0-9]{1,9}")
+        ? Optional.of(Integer.parseInt(text.text()))
+        : Optional.empty();
+  }
 
   /// Whether the record set at the path `key` is lenient by itself.
   static boolean isLenient(String key, YamlTree record) {
@@ -61,6 +78,13 @@ final class OctodnsOptions {
             case "lenient" -> false;
             case "excluded" -> isExcluded(option.getValue(), key, remarks);
             case "included" -> false;
+            case PRIORITY -> {
+              if (priority(option.getValue()).isEmpty()) {
+                remarks.add(
+                    option.getValue().line(), key, "it is not a whole number, so it has no effect");
+              }
+              yield false;
+            }
             case HealthCheckReader.KEY -> {
               remarks.add(
                   option.getValue().line(),

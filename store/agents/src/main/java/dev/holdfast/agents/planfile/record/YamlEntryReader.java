@@ -17,8 +17,10 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -34,6 +36,9 @@ public final class YamlEntryReader {
 
   private PlanRemarks.OnFile remarks;
 
+  /// Those of the entry that is being read.
+  private final Map<RecordType, Integer> ptrPriorities = new HashMap<>();
+
   public YamlEntryReader(String file, DomainName zone, YamlOptions options) {
     this.file = file;
     this.options = options;
@@ -44,6 +49,7 @@ public final class YamlEntryReader {
   /// @throws YamlProblem if the entry is invalid or not supported
   public PlannedEntry read(String name, YamlTree tree) {
     List<PlanProblem> found = new ArrayList<>(0);
+    ptrPriorities.clear();
     remarks = new PlanRemarks.OnFile(file, found::add);
     String key = YamlPath.below("", name);
     try {
@@ -54,7 +60,12 @@ public final class YamlEntryReader {
               .map(List::of)
               .orElseGet(() -> records(owner, key, tree));
       return new PlannedEntry(
-          owner, tree.line(), List.copyOf(records), sets(owner, records), List.copyOf(found));
+          owner,
+          tree.line(),
+          List.copyOf(records),
+          sets(owner, records),
+          List.copyOf(found),
+          Map.copyOf(ptrPriorities));
     } catch (InvalidRecordException problem) {
       throw new YamlProblem(tree.line(), key, problem.getMessage());
     }
@@ -164,7 +175,12 @@ public final class YamlEntryReader {
       }
     }
     YamlOptions own = OctodnsOptions.isLenient(key, tree) ? options.lenient() : options;
-    return RecordReader.read(zone, owner, key, tree, remarks, own);
+    PlannedRecord record = RecordReader.read(zone, owner, key, tree, remarks, own);
+    OctodnsOptions.ptrPriority(tree)
+        .ifPresent(priority ->
+            RecordReader.typesIfKnown(Fields.of(tree, key))
+                .forEach(type -> ptrPriorities.put(type, priority)));
+    return record;
   }
 
   /// Returns what takes the place of the record sets in `tree` if a filter leaves them out. Their

@@ -153,7 +153,7 @@ class OctodnsConfigurationTest {
         "manager: {post_processors: [mine]} | the processor 'mine' (my.Filter) is not supported",
         "zones: {eu.example.: {sources: [files, cloud]}} | the source 'cloud' (my.Cloud) is not supported",
         "zones: {us.example.: {sources: [cloud]}} | the source 'cloud' (my.Cloud) is not supported",
-        "zones: {'*': {sources: [auto-arpa]}} | the source 'auto-arpa' is not supported",
+        "zones: {'*': {sources: [auto-arpa]}} | the source 'auto-arpa' is switched off",
         "zones: {us.example.: {sources: [files]}} | has no file of this zone",
         "zones: {us.example.: {alias: asia.example.}} | us.example. is an alias of asia.example.",
         "zones: {'*': {sources: [files], regex: '('}} | zones.*.regex: it cannot be read",
