@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Starts the processes of a local cluster, with the Java and the classes of this JVM.
 ///
-/// They ignore SIGINT and SIGHUP, which the terminal sends to all its processes, so that the
+/// The terminal sends SIGINT and SIGHUP to all its processes. Neither ends them, so that the
 /// command that started them can stop them in order.
 final class Jvm {
 

@@ -174,6 +174,11 @@ public final class SecondaryClient {
     return cause(failure) instanceof ErrorResponse response && response.rcode == Rcode.REFUSED;
   }
 
+  /// A secondary answers SERVFAIL for a zone that it knows but has not copied, or that has expired.
+  static boolean lacksCopy(Throwable failure) {
+    return cause(failure) instanceof ErrorResponse response && response.rcode == Rcode.SERVFAIL;
+  }
+
   private static Throwable cause(Throwable failure) {
     return failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause()

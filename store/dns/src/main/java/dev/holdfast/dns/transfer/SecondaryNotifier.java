@@ -252,6 +252,8 @@ public final class SecondaryNotifier implements AutoCloseable {
       entry.copy.queryFailed(SecondaryClient.reason(failure), refusedCatalog, now);
       // Knot may acknowledge a NOTIFY and ignore it, and here no serial would reveal that.
       entry.notify |= refusedCatalog;
+      // Without a NOTIFY, a secondary whose first transfer was refused waits for its own retry.
+      entry.notify |= SecondaryClient.lacksCopy(failure);
       return;
     }
     entry.copy.answered(soa, limit, now);

@@ -15,11 +15,15 @@ import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 
 /// A secondary that keeps each NOTIFY and has the serial that the test gives it.
 final class RecordingSecondary implements AutoCloseable {
+
+  /// The serial of a secondary that has no copy, and answers SERVFAIL.
+  static final long NO_COPY = -1;
 
   private static final Name HOST = Name.fromConstantString("ns1.example.");
 
@@ -69,6 +73,8 @@ final class RecordingSecondary implements AutoCloseable {
     response.addRecord(request.getQuestion(), Section.QUESTION);
     if (request.getHeader().getOpcode() == Opcode.NOTIFY) {
       notifies.add(request);
+    } else if (serial == NO_COPY) {
+      response.getHeader().setRcode(Rcode.SERVFAIL);
     } else {
       Name zone = request.getQuestion().getName();
       response.addRecord(

@@ -123,6 +123,17 @@ class SecondaryNotifierTest {
   }
 
   @Test
+  void notifiesANewSecondaryThatHasNoCopy() throws Exception {
+    try (RecordingSecondary added = new RecordingSecondary(RecordingSecondary.NO_COPY)) {
+      list(added);
+      notifier.reconfigure();
+
+      await().atMost(TestTimeouts.WAIT).until(() -> !added.notifies().isEmpty());
+      assertThat(serial(added.notifies().getFirst())).isEqualTo(1);
+    }
+  }
+
+  @Test
   void proposesOneSerialThatIsAfterThoseOfAllSecondaries() throws Exception {
     try (RecordingSecondary near = new RecordingSecondary(50);
         RecordingSecondary far = new RecordingSecondary(2026120100)) {
