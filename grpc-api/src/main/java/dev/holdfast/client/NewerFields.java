@@ -75,6 +75,7 @@ final class NewerFields {
           field("BackendReport.checked_after", ANY),
           field("BackendReport.found", ANY),
           field("BackendReport.is_tentative", ANY),
+          field("CreateZoneRequest.serial", ANY),
           field("FilesCheckout.branch", ANY),
           field("FollowDefinitionsRequest.knows_probe_options", ANY),
           field("FreezeRequest.purpose", ANY),
@@ -83,6 +84,7 @@ final class NewerFields {
           field("GetPlanRequest.waiting_only", ANY),
           field("ImportZoneRequest.endpoints", ANY),
           field("InspectEndpointsRequest.with_definitions", ANY),
+          field("OfferedZone.soa", ANY),
           field("OpenPlanRequest.files_version", ANY),
           field("OpenPlanRequest.keeps_hand_edits", ANY),
           field("OpenPlanRequest.planner", ANY),
@@ -102,6 +104,7 @@ final class NewerFields {
           field("StatusRequest.with_zone_replies", ANY),
           field("UnsignZoneRequest.override_ids", ANY),
           field("VersionOffer.branch_check", ANY),
+          field("ZoneVersion.soa", ANY),
           field("WatchPlansRequest.with_rule_changes", ANY),
           field("WatchRecordSetsRequest.edits_only", ANY),
           field("WatchRecordSetsRequest.names_only_from", ANY));

@@ -44,6 +44,7 @@ public final class HeadMessages {
               .setEdited(zone.isEdited())
               .setHadHead(zone.hadHead())
               .setAncestry(VersionMessages.message(zone.ancestry()));
+      zone.soa().map(SoaMessages::message).ifPresent(part::setSoa);
       zone.move()
           .ifPresent(move ->
               part.setExtent(message(move.extent()))
@@ -173,7 +174,10 @@ public final class HeadMessages {
                 new Offer.Move(
                     it,
                     field.child("added").each(message.getAddedList(), Names::read),
-                    field.child("left").each(message.getLeftList(), Names::read))));
+                    field.child("left").each(message.getLeftList(), Names::read))),
+        message.hasSoa()
+            ? Optional.of(SoaMessages.fileSoa(field.child("soa"), message.getSoa()))
+            : Optional.empty());
   }
 
   /// An extent of a later release counts as one with missing names.

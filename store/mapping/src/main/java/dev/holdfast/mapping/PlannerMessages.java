@@ -222,6 +222,7 @@ public final class PlannerMessages {
           DRIFT_CAUSE_DEAD_ANSWER,
           DRIFT_CAUSE_ATOMIC_PLAN,
           DRIFT_CAUSE_NAME_ORDER,
+          DRIFT_CAUSE_SOA_DIFFERS,
           DRIFT_CAUSE_FILES_NOT_LIVE,
           DRIFT_CAUSE_FROZEN,
           DRIFT_CAUSE_REFUSED_BY_GUARD,

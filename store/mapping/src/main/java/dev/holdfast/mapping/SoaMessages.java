@@ -1,5 +1,7 @@
 package dev.holdfast.mapping;
 
+import dev.holdfast.source.FileSoa;
+import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 
 /// Converts the SOA fields of a zone to a message, and back.
@@ -28,6 +30,19 @@ public final class SoaMessages {
         seconds(field.child("retry_seconds"), message.getRetrySeconds()),
         seconds(field.child("expire_seconds"), message.getExpireSeconds()),
         seconds(field.child("minimum_seconds"), message.getMinimumSeconds()));
+  }
+
+  public static dev.holdfast.v1.FileSoa message(FileSoa soa) {
+    return dev.holdfast.v1.FileSoa.newBuilder()
+        .setFields(message(soa.fields()))
+        .setSerial(soa.serial().bits())
+        .build();
+  }
+
+  public static FileSoa fileSoa(Field field, dev.holdfast.v1.FileSoa message) {
+    return new FileSoa(
+        soa(field.child("fields"), message.getFields()),
+        Serial.of(Integer.toUnsignedLong(message.getSerial())));
   }
 
   private static int seconds(Field field, int unsigned) {

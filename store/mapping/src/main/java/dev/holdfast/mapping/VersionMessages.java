@@ -38,11 +38,13 @@ public final class VersionMessages {
   }
 
   public static ZoneVersion message(Version version) {
-    return ZoneVersion.newBuilder()
-        .setDigest(version.digest())
-        .setCheckout(message(version.checkout()))
-        .setEdited(version.isEdited())
-        .build();
+    ZoneVersion.Builder message =
+        ZoneVersion.newBuilder()
+            .setDigest(version.digest())
+            .setCheckout(message(version.checkout()))
+            .setEdited(version.isEdited());
+    version.soa().map(SoaMessages::message).ifPresent(message::setSoa);
+    return message.build();
   }
 
   public static PlanFiles message(SourceFiles files) {
@@ -93,7 +95,10 @@ public final class VersionMessages {
     return new Version(
         message.getDigest(),
         checkout(field.child("checkout"), message.getCheckout()),
-        message.getEdited());
+        message.getEdited(),
+        message.hasSoa()
+            ? Optional.of(SoaMessages.fileSoa(field.child("soa"), message.getSoa()))
+            : Optional.empty());
   }
 
   public static SourceFiles files(Field field, PlanFiles message) {

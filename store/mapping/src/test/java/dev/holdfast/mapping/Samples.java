@@ -25,6 +25,7 @@ import dev.holdfast.record.Variant;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
+import dev.holdfast.source.FileSoa;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
@@ -43,6 +44,7 @@ import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.wanted.ProbeOptions;
+import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,7 +215,11 @@ record Samples(int n) {
   }
 
   Version version(long digest) {
-    return new Version(digest, checkout(), flag(1));
+    return new Version(digest, checkout(), flag(1), fileSoa());
+  }
+
+  private Optional<FileSoa> fileSoa() {
+    return Optional.of(new FileSoa(soa(), new Serial(-2))).filter(_ -> n > 0);
   }
 
   FilesSample files() {
@@ -229,7 +235,8 @@ record Samples(int n) {
             flag(0),
             oneOf(Checkout.Ancestry.values()),
             flag(1),
-            Optional.of(move).filter(_ -> flag(3)));
+            Optional.of(move).filter(_ -> flag(3)),
+            fileSoa());
     var check =
         new Offer.BranchCheck("ef".repeat(8), oneOf(Checkout.Ancestry.values()), flag(1), flag(2));
     return new Offer(

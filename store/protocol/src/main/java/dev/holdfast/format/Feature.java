@@ -176,7 +176,10 @@ public enum Feature {
 
   /// Neither a failover nor an ALIAS gives the private addresses of one rule to the clients of a
   /// public one.
-  PRIVATE_ADDRESSES(9);
+  PRIVATE_ADDRESSES(9),
+
+  /// A version of plan files has the SOA record of its zone file, and the zone takes its edits.
+  FILE_SOAS(9);
 
   private final int format;
 

@@ -11,6 +11,7 @@ import dev.holdfast.protocol.legacy.Upgrade;
 import dev.holdfast.protocol.plans.AtomicPlans;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.sources.HeadLiveness;
+import dev.holdfast.protocol.sources.SoaUpdates;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
@@ -103,8 +104,9 @@ public final class Protocol {
             PlanEffects.updated(state, Voting.withRoles(state, done.state()), command),
             command,
             change);
+    State withSoas = SoaUpdates.applied(state, counted, command, change);
     Transition all =
-        counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
+        withSoas == done.state() ? done : new Transition(withSoas, done.outcome(), done.events());
     return AtomicPlans.settled(state, all, command, change);
   }
 
@@ -134,7 +136,7 @@ public final class Protocol {
     State carriedOut = transition.state();
     State after = changed ? carriedOut.with(carriedOut.counters().nextRevision()) : carriedOut;
     Reply reply = Reply.first(after.revision(), transition.outcome());
-    after = audited(after, request, transition.outcome(), changed);
+    after = audited(before, after, request, transition.outcome(), changed);
     if (request.key().isPresent()) {
       Reply stored = Reply.first(after.revision(), storedForm(transition.outcome(), after));
       after =
@@ -163,14 +165,17 @@ public final class Protocol {
   /// Adds a command and its outcome to the audit log, unless it is [Routine].
   ///
   /// @param after the state after the command, at its final revision
-  private static State audited(State after, Request request, Outcome outcome, boolean changed) {
+  private static State audited(
+      State before, State after, Request request, Outcome outcome, boolean changed) {
     List<DomainName> retired =
         switch (outcome) {
           case Outcome.Retired it -> it.names();
           case Outcome.OrphansReported it -> it.retired();
           case Outcome _ -> List.of();
         };
-    if (Routine.covers(after, request.command(), outcome, changed)) {
+    boolean changesSoa =
+        request.command() instanceof Command.OfferVersions && before.zones() != after.zones();
+    if (!changesSoa && Routine.covers(after, request.command(), outcome, changed)) {
       return after;
     }
     Object command =

@@ -1,6 +1,8 @@
 package dev.holdfast.source;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 /// @param copies the last versions of planners. A planner that follows the commits in time has no
 ///   entry
 /// @param accepted a version that an operator lets become the next head
+/// @param soa absent while only clients that ignore SOA records have moved the head
 public record Head(
     Version version,
     Change by,
@@ -28,7 +31,8 @@ public record Head(
     long plan,
     HeadProgress progress,
     List<Copy> copies,
-    Optional<Version> accepted) {
+    Optional<Version> accepted,
+    @Since(Feature.FILE_SOAS) Optional<SoaProgress> soa) {
 
   public static final int FORMER_DIGESTS = 100;
 
@@ -44,6 +48,7 @@ public record Head(
           0,
           HeadProgress.FIRST.reaching(HeadProgress.Extent.NO_FILES, Instant.EPOCH),
           List.of(),
+          Optional.empty(),
           Optional.empty());
 
   /// The files of one planner.
@@ -68,6 +73,7 @@ public record Head(
         0,
         HeadProgress.FIRST,
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -106,7 +112,8 @@ public record Head(
         plan,
         progress,
         List.copyOf(left),
-        Optional.empty());
+        Optional.empty(),
+        soa.map(it -> it.after(version, next)));
   }
 
   /// @param generation of the plan that moves it; 0 for a move without a plan
@@ -120,20 +127,51 @@ public record Head(
         Math.max(plan, generation),
         progress,
         copies,
-        accepted);
+        accepted,
+        soa);
   }
 
   public Head with(HeadProgress changed) {
-    return new Head(version, by, edition, formerDigests, movedAt, plan, changed, copies, accepted);
+    return new Head(
+        version, by, edition, formerDigests, movedAt, plan, changed, copies, accepted, soa);
   }
 
   public Head withCopies(List<Copy> changed) {
     return new Head(
-        version, by, edition, formerDigests, movedAt, plan, progress, changed, accepted);
+        version, by, edition, formerDigests, movedAt, plan, progress, changed, accepted, soa);
   }
 
   public Head accepting(Version next) {
     return new Head(
-        version, by, edition, formerDigests, movedAt, plan, progress, copies, Optional.of(next));
+        version,
+        by,
+        edition,
+        formerDigests,
+        movedAt,
+        plan,
+        progress,
+        copies,
+        Optional.of(next),
+        soa);
+  }
+
+  /// @param stated the SOA of the head's version, which a client of release 0.4.0 may have left out
+  public Head withSoa(Optional<FileSoa> stated, SoaProgress changed) {
+    return new Head(
+        new Version(version.digest(), version.checkout(), version.isEdited(), stated),
+        by,
+        edition,
+        formerDigests,
+        movedAt,
+        plan,
+        progress,
+        copies,
+        accepted,
+        Optional.of(changed));
+  }
+
+  /// The SOA of the version, if the store has not dealt with it yet.
+  public Optional<FileSoa> pendingSoa() {
+    return version.soa().filter(it -> !soa.flatMap(SoaProgress::taken).equals(Optional.of(it)));
   }
 }

@@ -23,7 +23,8 @@ public record Offer(
     List<OfZone> zones,
     @Since(value = Feature.BRANCHES, dispensable = true) Optional<BranchCheck> branchCheck) {
 
-  /// With these limits, an offer fits into one request even with the longest names.
+  /// With these limits, an offer fits into one request even with the longest names, or with an SOA
+  /// in each zone and names of up to 100 characters.
   public static final int MAX_ZONES = 2_000;
 
   public static final int MAX_NAMES = 1_000;
@@ -34,16 +35,28 @@ public record Offer(
   /// @param ancestry of the offer's commit, seen from the head at `base`
   /// @param hadHead whether the planner has had that head since its start
   /// @param move absent if the planner only reports which version it has
+  /// @param soa see [Version#soa]
   public record OfZone(
       DomainName zone,
       long digest,
       boolean isEdited,
       Checkout.Ancestry ancestry,
       boolean hadHead,
-      Optional<Move> move) {
+      Optional<Move> move,
+      @Since(value = Feature.FILE_SOAS, dispensable = true) Optional<FileSoa> soa) {
+
+    public OfZone(
+        DomainName zone,
+        long digest,
+        boolean isEdited,
+        Checkout.Ancestry ancestry,
+        boolean hadHead,
+        Optional<Move> move) {
+      this(zone, digest, isEdited, ancestry, hadHead, move, Optional.empty());
+    }
 
     public OfZone with(Move next) {
-      return new OfZone(zone, digest, isEdited, ancestry, hadHead, Optional.of(next));
+      return new OfZone(zone, digest, isEdited, ancestry, hadHead, Optional.of(next), soa);
     }
   }
 
@@ -116,6 +129,6 @@ public record Offer(
   }
 
   public Version versionOf(OfZone zone) {
-    return new Version(zone.digest(), checkout, zone.isEdited());
+    return new Version(zone.digest(), checkout, zone.isEdited(), zone.soa());
   }
 }

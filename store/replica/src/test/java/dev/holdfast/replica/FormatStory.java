@@ -101,6 +101,9 @@ final class FormatStory {
     if (has(Feature.BRANCHES)) {
       new BranchesStory(this).run();
     }
+    if (has(Feature.FILE_SOAS)) {
+      new SoaStory(this).run();
+    }
   }
 
   private void zonesAndRecordSets() {

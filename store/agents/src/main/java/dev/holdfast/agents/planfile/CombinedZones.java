@@ -262,6 +262,10 @@ public final class CombinedZones {
                 .follow(old.kept(), now.kept(), isOwn),
             new TableChanges<>(contents.pools(), TableChanges::isSamePools)
                 .follow(old.pools(), now.pools(), isOwn));
+    contents =
+        contents.withSoas(
+            new TableChanges<>(contents.soas(), Object::equals)
+                .follow(old.soas(), now.soas(), _ -> true));
   }
 
   private void updateSharedNames(List<DomainName> names) {

@@ -12,6 +12,7 @@ import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.FileSoa;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,7 @@ final class ContentsBuilder {
   private final Set<DomainName> shared = new HashSet<>();
   private final Set<DomainName> skipped = new HashSet<>();
   private final SortedMap<DomainName, Map<RecordType, Integer>> ptrPriorities = new TreeMap<>();
+  private SortedTable<DomainName, FileSoa> soas = SortedTable.empty();
   private boolean keepsNameServers;
 
   ContentsBuilder(DomainName zone) {
@@ -150,6 +152,11 @@ final class ContentsBuilder {
     }
   }
 
+  /// Sets the SOA. A second zone file is an error anyway, because each has the apex.
+  void state(FileSoa soa) {
+    soas = soas.plus(zone, soa);
+  }
+
   /// Notes a YAML file of the zone. As in octoDNS, the live name servers then stay if no file
   /// states them.
   void keepNameServers() {
@@ -178,6 +185,7 @@ final class ContentsBuilder {
         List.of(),
         List.of(),
         remarks,
-        SortedTable.copyOf(ptrPriorities));
+        SortedTable.copyOf(ptrPriorities),
+        soas);
   }
 }

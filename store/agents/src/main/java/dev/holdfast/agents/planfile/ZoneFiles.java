@@ -13,6 +13,8 @@ import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.FileSoa;
+import dev.holdfast.zone.Serial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,8 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 
-/// Reads all plan files of one zone, and combines their contents. The SOA of a zone file is left
-/// out, because it belongs to the zone and not to a plan.
+/// Reads all plan files of one zone, and combines their contents.
 final class ZoneFiles {
 
   private final DomainName zone;
@@ -107,18 +108,22 @@ final class ZoneFiles {
   private void readZoneFile(PlanLayout.Input input) throws IOException {
     Path file = input.file();
     try {
-      ZoneFile read =
+      ZoneFileReader.PlanFile plan =
           ZoneFileReader.readPlan(
               file,
               zone,
               named -> observer.included(located(file, named)),
               (owner, position) -> observer.entry(owner, position.file(), position.line()));
+      ZoneFile read = plan.zone();
       if (!read.apex().equals(zone)) {
         problem(
             file,
             "its SOA is that of zone %s; the file is named after zone %s"
                 .formatted(read.apex(), zone));
         return;
+      }
+      if (plan.hasSoa()) {
+        contents.state(new FileSoa(read.soa(), Serial.of(read.serial())));
       }
       read.endpoints().forEach((owner, sets) -> addFromZoneFile(input, owner, sets));
       read.remarks()

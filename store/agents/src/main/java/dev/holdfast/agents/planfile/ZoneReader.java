@@ -216,7 +216,8 @@ public final class ZoneReader {
             List.of(),
             List.of(),
             read.remarks(),
-            TableChanges.sharing(last.ptrPriorities(), read.ptrPriorities(), Object::equals));
+            TableChanges.sharing(last.ptrPriorities(), read.ptrPriorities(), Object::equals),
+            TableChanges.sharing(last.soas(), read.soas(), Object::equals));
     return next.hasTablesAndFilesOf(last) && next.remarks().equals(last.remarks()) ? last : next;
   }
 }

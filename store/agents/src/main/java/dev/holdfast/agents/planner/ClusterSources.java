@@ -71,7 +71,8 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
         first.getZonesOfEarlierPlannersList().stream()
             .map(DomainName::of)
             .collect(Collectors.toSet()),
-        HeadMessages.branch(first.getBranch()));
+        HeadMessages.branch(first.getBranch()),
+        first.getStoresSoas());
   }
 
   @Override

@@ -124,6 +124,9 @@ public final class FollowedHeads {
   /// The revision at which the heads were read.
   private long base;
 
+  /// Whether the store keeps SOAs. Otherwise the planner would offer its own without end.
+  private boolean storesSoas;
+
   private int headCount;
   private long acceptedOffers;
   private Instant askAt = Instant.MIN;
@@ -159,6 +162,7 @@ public final class FollowedHeads {
         .zones()
         .differences(next.directory().zones(), (zone, _, _) -> takeFilesOf(zone));
     before.digest().byZone().differences(next.digest().byZone(), (zone, _, _) -> takeFilesOf(zone));
+    before.contents().soas().differences(next.contents().soas(), (zone, _, _) -> takeFilesOf(zone));
     Collection<DirectoryContents.Zone> present = next.directory().zones().values();
     labels
         .keySet()
@@ -174,7 +178,12 @@ public final class FollowedHeads {
             .flatMap(it ->
                 it.checkout()
                     .flatMap(plain -> labels.computeIfAbsent(plain, this::label))
-                    .map(checkout -> new Version(entries.sum(), checkout, it.isEdited())));
+                    .map(checkout ->
+                        new Version(
+                            entries.sum(),
+                            checkout,
+                            it.isEdited(),
+                            files.contents().soaOf(name).filter(_ -> storesSoas))));
     Optional<String> objection =
         version.flatMap(it -> branches.objection(it.checkout(), it.isEdited()));
     changing(name).takeFiles(version.filter(_ -> objection.isEmpty()), entries);
@@ -366,6 +375,10 @@ public final class FollowedHeads {
       return;
     }
     takeBranch(read.branch());
+    if (storesSoas != read.storesSoas()) {
+      storesSoas = read.storesSoas();
+      files.contents().soas().keySet().forEach(this::takeFilesOf);
+    }
     for (HeadStatus head : read.changed()) {
       FollowedZone zone = changing(head.zone());
       headCount += zone.isStored() ? 0 : 1;
@@ -663,7 +676,8 @@ public final class FollowedHeads {
               offered(zone).isEdited(),
               ancestry,
               zone.hadHead(),
-              Optional.empty());
+              Optional.empty(),
+              offered(zone).soa());
       Optional<Set<DomainName>> planned = moving.apply(zone);
       if (planned.isPresent()) {
         Offer.Move move =

@@ -252,7 +252,14 @@ public final class FollowedZone {
             : unsettled.isEmpty() ? Extent.PLANNED : Extent.PARTLY_PLANNED;
     return mayPlan()
         && (comparison != VersionComparison.AT_HEAD
+            || lacksSoa()
             || head.filter(it -> it.extent().isAtLeast(reachable)).isEmpty());
+  }
+
+  /// Whether the head was offered without its SOA, before an upgrade or by an earlier release.
+  private boolean lacksSoa() {
+    return version.flatMap(Version::soa).isPresent()
+        && head.flatMap(it -> it.version().soa()).isEmpty();
   }
 
   /// Whether the store has to learn which version the planner has. Planners get each commit one

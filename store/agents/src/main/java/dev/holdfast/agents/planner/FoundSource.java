@@ -99,7 +99,11 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
                       .setZone(name.toString())
                       .setVersion(
                           VersionMessages.message(
-                              new Version(digest.of(name).sum(), checkout, zone.isEdited())));
+                              new Version(
+                                  digest.of(name).sum(),
+                                  checkout,
+                                  zone.isEdited(),
+                                  files.contents().soaOf(name))));
                   checkout.commit().ifPresent(commits::add);
                 }));
     for (Commit own : commits) {

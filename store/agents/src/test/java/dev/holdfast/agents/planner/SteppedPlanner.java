@@ -117,7 +117,11 @@ final class SteppedPlanner implements AutoCloseable {
 
   /// Replaces the zone's file, without a step of the planner.
   void write(String yaml) throws IOException {
-    Files.writeString(directory.resolve(zone.name() + "yaml"), yaml);
+    write("yaml", yaml);
+  }
+
+  void write(String extension, String text) throws IOException {
+    Files.writeString(directory.resolve(zone.name() + extension), text);
     DirectoryContents.Zone read =
         new DirectoryContents.Zone(true, Optional.empty(), Optional.of(checkout), false);
     PlannedContents contents = PlanDirectory.read(directory);

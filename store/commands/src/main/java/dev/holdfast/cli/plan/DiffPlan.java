@@ -18,6 +18,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Command.Desired;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Membership;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
@@ -142,7 +143,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
         named(
             new SubmittedFiles(client, resolvers.addresses(), console::note)
                 .withDefinitions(files));
-    FileReview review =
+    FileReview ofNames =
         FileReview.of(
             files,
             endpoints,
@@ -152,6 +153,12 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
             all,
             reading.message(),
             client);
+    FileReview review =
+        names.isEmpty()
+            ? ofNames.with(
+                new ZoneSoas(files, client)
+                    .diff(found.membership().map(Membership::source).orElse("")))
+            : ofNames;
     review.unjudged().ifPresent(why -> console.note("The store cannot judge the files: " + why));
     CatchAllWarnings.of(review.diff().getEndpointsList()).ifPresent(console::note);
     console.show(review.diff(), () -> text(console, review));

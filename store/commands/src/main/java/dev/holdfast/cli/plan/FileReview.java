@@ -14,6 +14,7 @@ import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.SoaDiff;
 import dev.holdfast.v1.Verdict;
 import io.grpc.Status;
 import java.util.Collection;
@@ -109,6 +110,10 @@ record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
       }
       return new FileReview(compared, Optional.of("not all nodes are upgraded"));
     }
+  }
+
+  FileReview with(List<SoaDiff> soas) {
+    return new FileReview(diff.toBuilder().addAllSoas(soas).build(), unjudged);
   }
 
   static boolean changes(EndpointDiff endpoint) {

@@ -8,8 +8,10 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.FileSoa;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.util.List;
@@ -102,14 +104,18 @@ final class MissingZones {
                 it -> RecordSetMessages.contents(it.getRecordSetsList())));
   }
 
-  /// Creates the zone as `holdfast zone create` does with its defaults.
+  /// Creates the zone as `holdfast zone create` does, but with the SOA of its file if it has one.
   static void create(
-      DomainName zone, List<String> nameServers, String reason, HoldfastClient client) {
-    client
-        .zones()
-        .create(
-            NewZone.request(zone.toString(), "--create-zones", nameServers, NewZone.TTL_SECONDS)
-                .setHeader(RequestHeader.newBuilder().setReason(reason))
-                .build());
+      DomainName zone,
+      Optional<FileSoa> soa,
+      List<String> nameServers,
+      String reason,
+      HoldfastClient client) {
+    var request =
+        NewZone.request(zone.toString(), "--create-zones", nameServers, NewZone.TTL_SECONDS)
+            .setHeader(RequestHeader.newBuilder().setReason(reason));
+    soa.ifPresent(
+        it -> request.setSoa(SoaMessages.message(it.fields())).setSerial(it.serial().bits()));
+    client.zones().create(request.build());
   }
 }

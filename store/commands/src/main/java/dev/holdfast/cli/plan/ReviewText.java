@@ -3,9 +3,13 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.plan.ReviewComment.Entry;
 import dev.holdfast.cli.plan.ReviewComment.Kind;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.SoaMessages;
+import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Orphan;
+import dev.holdfast.v1.SoaDiff;
 import dev.holdfast.v1.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +31,7 @@ final class ReviewText {
     }
     List<Entry> entries = new ArrayList<>();
     lines.forEach(line -> entries.add(Entry.of(Kind.NOTICE, "version", line)));
+    diff.getSoasList().forEach(soa -> entries.add(entry(soa)));
     diff.getEndpointsList().forEach(endpoint -> entries.add(entry(endpoint)));
     entries.addAll(DiffText.refusalsOfWholeChange(diff));
     for (Orphan orphan : diff.getOrphansList()) {
@@ -64,6 +69,25 @@ final class ReviewText {
     }
   }
 
+  private static Entry entry(SoaDiff soa) {
+    List<String> lines = new ArrayList<>();
+    if (changes(soa)) {
+      lines.add(soa.getZone() + "  its SOA would change");
+      lines.add("  - " + SoaTexts.record(SoaMessages.fileSoa(Field.FROM_NODE, soa.getLive())));
+      lines.add("  + " + SoaTexts.record(SoaMessages.fileSoa(Field.FROM_NODE, soa.getPlanned())));
+    } else {
+      lines.add(soa.getZone() + "  its SOA would stay as it is");
+    }
+    if (!soa.getRemark().isEmpty()) {
+      lines.add("  " + soa.getRemark());
+    }
+    return new Entry(Kind.CHANGE, "SOA", lines);
+  }
+
+  private static boolean changes(SoaDiff soa) {
+    return !soa.getPlanned().equals(soa.getLive());
+  }
+
   private static Entry entry(EndpointDiff endpoint) {
     if (FileReview.waitsForStage(endpoint) || FileReview.waitsForZone(endpoint)) {
       return DiffText.entry(
@@ -91,12 +115,16 @@ final class ReviewText {
     long later = review.count(FileReview::waitsForStage);
     long refused = review.refusedCount();
     long left = diff.getOrphansCount() + diff.getUnlistedOrphanCount();
+    long soas = diff.getSoasList().stream().filter(ReviewText::changes).count();
     return "The files would change %s%s, and are live already at %d."
             .formatted(
                 Texts.counted(
                     diff.getWouldEnactCount() + diff.getWouldRefuseCount() - refused, "name"),
                 later == 0 ? "" : " (%d in later stages)".formatted(later),
                 diff.getAlreadyLiveCount())
+        + (soas == 0
+            ? ""
+            : " They would change the SOA of %s.".formatted(Texts.counted(soas, "zone")))
         + (refused == 0
             ? ""
             : " They would be refused at %d.".formatted(refused) + DiffText.waiting(diff))

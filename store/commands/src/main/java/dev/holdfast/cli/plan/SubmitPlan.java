@@ -100,7 +100,7 @@ final class SubmitPlan extends ClusterCommand {
       split = ",",
       paramLabel = "NAME-SERVER",
       description =
-          "First create the zones of the files that the store lacks, with these name servers."
+          "First create the zones of the files that the store lacks, with these name servers, and with the SOA and serial of their zone files."
               + " A zone that has these name servers keeps them, even if its file has others.")
   private List<String> nameServers = new ArrayList<>();
 
@@ -163,14 +163,18 @@ final class SubmitPlan extends ClusterCommand {
       createZones(client, console, contents, why);
     }
     MissingZones.refuseAwaited(files, contents, client, console);
+    ZoneSoas soas = new ZoneSoas(contents, client);
     List<DomainName> keeping =
         nameServers.isEmpty() ? List.of() : zonesWithOldNameServers(client, console, contents);
     if (!keeping.isEmpty() && keepingNameServers(contents, keeping).isEmpty()) {
       console.note("The files have no other records, so no plan was submitted.");
+      soas.write(enact && sourceName.isEmpty(), why, console::note);
       return ExitCode.DONE;
     }
     if (sourceName.isPresent()) {
-      return submitVersion(client, console, files, keepingNameServers(contents, keeping));
+      ExitCode code = submitVersion(client, console, files, keepingNameServers(contents, keeping));
+      soas.reportSubmission(sourceName.get(), console::note);
+      return code;
     }
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "name"));
     Plan plan =
@@ -179,11 +183,17 @@ final class SubmitPlan extends ClusterCommand {
     progress.clear();
     if (!enact) {
       console.show(SealPlanResponse.newBuilder().setPlan(plan), () -> sealed(plan) + next(plan));
+      soas.write(false, why, console::note);
       return ExitCode.DONE;
     }
     console.note(sealed(plan));
-    return Enactments.show(
-        console, plan.getGeneration(), enact(client, console, plan.getGeneration(), why, false));
+    ExitCode code =
+        Enactments.show(
+            console,
+            plan.getGeneration(),
+            enact(client, console, plan.getGeneration(), why, false));
+    soas.write(code == ExitCode.DONE, why, console::note);
+    return code;
   }
 
   private FoundSource findSource(Console console, PlanFileReader files) throws IOException {
@@ -286,7 +296,7 @@ final class SubmitPlan extends ClusterCommand {
   private void createZones(
       HoldfastClient client, Console console, PlannedContents contents, String why) {
     for (DomainName zone : MissingZones.among(contents.zones(), client)) {
-      MissingZones.create(zone, nameServers, why, client);
+      MissingZones.create(zone, contents.soaOf(zone), nameServers, why, client);
       console.note("Zone %s was created.".formatted(zone));
     }
   }

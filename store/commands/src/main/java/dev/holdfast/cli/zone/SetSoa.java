@@ -2,15 +2,13 @@ package dev.holdfast.cli.zone;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.SoaImport;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.v1.GetRecordSetsRequest;
-import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
-import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;
 import dev.holdfast.zone.Serial;
@@ -87,12 +85,9 @@ final class SetSoa extends ClusterCommand {
         client
             .zones()
             .importPlan(
-                ImportZoneRequest.newBuilder()
+                SoaImport.request(
+                        zone, soa.build(), serial.map(Serial::bits).orElse(zone.getSerial()))
                     .setHeader(ChangeOptions.header(reason, ""))
-                    .setZone(name)
-                    .setSoa(soa)
-                    .setSerial(serial.map(Serial::bits).orElse(zone.getSerial()))
-                    .addEndpoints(absentName(zone))
                     .build());
     boolean raised = serial.filter(wanted -> wanted.bits() != zone.getSerial()).isPresent();
     String result =
@@ -107,13 +102,6 @@ final class SetSoa extends ClusterCommand {
     return ExitCode.DONE;
   }
 
-  /// An import needs a name. Repeating the apex would overtake the plans that wait there, and could
-  /// undo a failover, so this states that a name which nobody has stays without records.
-  private static PlannedEndpoint absentName(Zone zone) {
-    String parent = zone.getName().equals(".") ? "" : zone.getName();
-    return PlannedEndpoint.newBuilder().setName("_holdfast-set-soa." + parent).build();
-  }
-
   /// The store would ignore such a serial, as it does that of an outdated zone file.
   private static void refuseIfOlder(Serial wanted, Zone zone) {
     Serial current = new Serial(zone.getSerial());
@@ -125,11 +113,7 @@ final class SetSoa extends ClusterCommand {
   }
 
   private static void refuseIfSignedElsewhere(Zone zone, HoldfastClient client) {
-    GetRecordSetsRequest signatures =
-        GetRecordSetsRequest.newBuilder().addNames(zone.getName()).addTypes("RRSIG").build();
-    if (!zone.getSigned()
-        && client.recordSets().read(signatures).getEndpointsList().stream()
-            .anyMatch(apex -> apex.getRecordSetsCount() > 0)) {
+    if (SoaImport.isSignedElsewhere(zone, client)) {
       throw CommandException.refused(
           "Zone %s was imported with its signatures, which cover the SOA record. Change the record in the zone's file, sign the file and import it."
               .formatted(zone.getName()));

@@ -8,6 +8,7 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -15,7 +16,11 @@ import java.util.function.Consumer;
 /// together; it is used whole or not at all.
 public final class ZoneFileReader {
 
-  private record Planned(DomainName zone, BiConsumer<DomainName, FilePosition> positions) {}
+  private record Planned(
+      DomainName zone, BiConsumer<DomainName, FilePosition> positions, AtomicBoolean hasSoa) {}
+
+  /// @param hasSoa false if the SOA of `zone` only stands in for one that the file lacks
+  public record PlanFile(ZoneFile zone, boolean hasSoa) {}
 
   private ZoneFileReader() {}
 
@@ -44,20 +49,22 @@ public final class ZoneFileReader {
     return read(file, new Origin.Assumed(new Origin.Known(fallback)), Optional.empty(), _ -> {});
   }
 
-  /// Like [#read(Path, DomainName)], but for a plan of `zone`. The file needs no SOA, because a
-  /// plan does not change it.
+  /// Like [#read(Path, DomainName)], but for a plan of `zone`. The file needs no SOA.
   ///
   /// @param included receives each file that `$INCLUDE` reads
   /// @param positions receives the file and line of each name
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
-  public static ZoneFile readPlan(
+  public static PlanFile readPlan(
       Path file,
       DomainName zone,
       Consumer<Path> included,
       BiConsumer<DomainName, FilePosition> positions)
       throws IOException {
-    return read(file, new Origin.Known(zone), Optional.of(new Planned(zone, positions)), included);
+    AtomicBoolean hasSoa = new AtomicBoolean();
+    Planned planned = new Planned(zone, positions, hasSoa);
+    ZoneFile read = read(file, new Origin.Known(zone), Optional.of(planned), included);
+    return new PlanFile(read, hasSoa.get());
   }
 
   /// Reads the zone in `in`, which messages call `name`. A stream cannot include files.
@@ -89,6 +96,7 @@ public final class ZoneFileReader {
       new EntryInterpreter(name, origin, Optional.empty(), includes, reading)
           .readAll(characters(in));
       planned.ifPresent(plan -> {
+        plan.hasSoa().set(zone.hasSoa());
         zone.assumeSoa(new FilePosition(name, 1), plan.zone());
         zone.positions(plan.positions());
       });

@@ -23,6 +23,7 @@ import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
+import dev.holdfast.source.SoaProgress;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
@@ -75,6 +76,7 @@ import java.util.stream.Stream;
 ///    not count as fully applied until a planner has compared the whole zone again.
 /// 6. A clean commit of the production branch that becomes a head also becomes the last commit of
 ///    the source's [Branch]. [BranchOrder] has the conditions.
+/// 7. The SOA of a zone file is part of its version. [SoaUpdates] gives the head's SOA to the zone.
 ///
 /// ## Example
 ///
@@ -344,6 +346,7 @@ public final class HeadMoves {
       head = head.followedBy(version, change);
       chosen += comparison == VersionComparison.CHOSEN ? 1 : 0;
     }
+    head = withSoa(head, zone, before.isEmpty());
     stored =
         stored.with(
             head.moved(change.revision(), generation)
@@ -363,6 +366,24 @@ public final class HeadMoves {
       left.forEach(owner -> mark(sources.find(offer.source(), zone.zone()).orElseThrow(), owner));
     }
     note(zone, VersionComparison.AT_HEAD);
+  }
+
+  /// Earlier releases ignored the SOA of a plan file, so it may be years out of date. In a zone
+  /// that they have planned, the first SOA therefore counts as taken, and only its edits go live.
+  private Head withSoa(Head head, Offer.OfZone zone, boolean isFirstHead) {
+    if (zone.soa().isEmpty()) {
+      // Only a client that checks branches would have stated an SOA that the files have.
+      return head.soa().isEmpty() && offer.branchCheck().isPresent()
+          ? head.withSoa(Optional.empty(), SoaProgress.FIRST)
+          : head;
+    }
+    SoaProgress progress =
+        head.soa()
+            .orElseGet(() ->
+                isFirstHead && !PlannersWithoutSource.reportOn(state, zone.zone())
+                    ? SoaProgress.FIRST
+                    : SoaProgress.FIRST.taking(zone.soa().get()));
+    return head.withSoa(zone.soa(), progress.offeredBy(change.author()));
   }
 
   private Optional<SourceZone> headOf(Sources all, DomainName zone) {

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.sources;
 
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -21,13 +22,15 @@ import java.util.TreeSet;
 /// @param ofEarlierPlanners the zones on which planners without a source report; only in a read
 ///   from revision 0
 /// @param branch the production branch of the source
+/// @param storesSoas whether the store keeps the SOA of an offered version
 public record PlannerHeads(
     Optional<Membership> membership,
     long revision,
     List<HeadStatus> changed,
     int total,
     Set<DomainName> ofEarlierPlanners,
-    Optional<Branch> branch) {
+    Optional<Branch> branch,
+    boolean storesSoas) {
 
   /// @param planner see [dev.holdfast.backend.Reporter#key]
   public static PlannerHeads read(State state, String planner, long after) {
@@ -83,6 +86,7 @@ public record PlannerHeads(
             .toList(),
         all.size(),
         ofEarlierPlanners,
-        membership.map(it -> state.sources().byName().get(it.source())).flatMap(Source::branch));
+        membership.map(it -> state.sources().byName().get(it.source())).flatMap(Source::branch),
+        state.has(Feature.FILE_SOAS));
   }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.legacy.OldVersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.source.Checkout;
+import dev.holdfast.source.FileSoa;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.Offer;
@@ -49,7 +50,8 @@ import java.util.stream.Stream;
 ///    an earlier head, and their planner had the head or has no peer that had it. Such a version is
 ///    `NEWER`, with two exceptions. It is `BEHIND` if another zone shows that it is outdated. In a
 ///    source with a branch, a planner's edit or other branch is `CONTESTED` until all other
-///    reporting planners have it too.
+///    reporting planners have it too. If only the SOA differs, it must be no earlier head's, and
+///    its serial must not be lower.
 /// 7. Any other version is `CHOSEN` if an operator has accepted it, or if all reporting planners
 ///    have left the head for it, as after a forced push. A strict planner needs the operator.
 /// 8. If only some planners have left the head, the version is `CONTESTED`. After
@@ -254,14 +256,26 @@ public final class VersionOrder {
   /// they may be an old copy, and pass only if no other planner could bring the edit.
   private VersionComparison byDigest() {
     if (version.digest() == head.version().digest()) {
-      return VersionComparison.NEWER;
+      return version.hasOtherSoaThan(head.version())
+          ? ofEdit(hasEarlierSoa())
+          : VersionComparison.NEWER;
     }
-    if (head.formerDigests().contains(version.digest())) {
+    return ofEdit(head.formerDigests().contains(version.digest()));
+  }
+
+  private VersionComparison ofEdit(boolean isKnownAsOld) {
+    if (isKnownAsOld) {
       return VersionComparison.BEHIND;
     }
     boolean isUncontested =
         !isOutvoted() && others().stream().allMatch(it -> it.isPresent() && !it.get().hadHead());
     return hadHead() || isUncontested ? VersionComparison.NEWER : VersionComparison.CONTESTED;
+  }
+
+  private boolean hasEarlierSoa() {
+    FileSoa own = version.soa().orElseThrow();
+    return head.version().soa().orElseThrow().serial().isAfter(own.serial())
+        || head.soa().orElseThrow().former().contains(own);
   }
 
   /// People go back by a forced push, or by copying the old file. That reaches every planner,

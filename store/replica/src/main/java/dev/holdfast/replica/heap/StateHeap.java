@@ -307,7 +307,11 @@ public final class StateHeap {
                 + SMALL_ITEM
                     * (it.marks().size()
                         + it.rolledBack().size()
-                        + it.head().formerDigests().size()))
+                        + it.head().formerDigests().size()
+                        + it.head()
+                            .soa()
+                            .map(soa -> soa.former().size() + (soa.taken().isPresent() ? 2 : 0))
+                            .orElse(0)))
         .sum();
   }
 

@@ -6,6 +6,7 @@ import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.sources.HeadLiveness;
@@ -13,9 +14,11 @@ import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
+import dev.holdfast.source.SoaProgress;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
@@ -273,6 +276,7 @@ public final class HeadScan {
               Optional.of(DriftCause.DRIFT_CAUSE_FILES_BEHIND)
                   .filter(_ ->
                       copy.version().digest() != stored.head().version().digest()
+                          || copy.version().hasOtherSoaThan(stored.head().version())
                           || stored.extent() == HeadProgress.Extent.PARTLY_PLANNED);
           case DIVERGED -> Optional.of(DriftCause.DRIFT_CAUSE_FILES_DIVERGED);
           case NOT_COMPARABLE -> Optional.of(DriftCause.DRIFT_CAUSE_FILES_NOT_COMPARABLE);
@@ -304,6 +308,12 @@ public final class HeadScan {
           .setLeftCount(stored.marks().size())
           .setMixed(head.progress().isMixed());
     }
+    message.setFollowsSoa(head.soa().isPresent());
+    head.soa()
+        .flatMap(SoaProgress::taken)
+        .map(SoaMessages::message)
+        .ifPresent(message::setTakenSoa);
+    SoaTexts.ofHead(state, stored).ifPresent(message::setSoaDifference);
     head.accepted()
         .filter(it -> !it.isSameAs(head.version()))
         .map(VersionMessages::message)

@@ -3,6 +3,7 @@ package dev.holdfast.server.drift;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.SourceZone;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the drift of whole zones: planners whose files cannot become the head, and heads that do
-/// not go live. For one thread.
+/// not go live or whose SOA differs. For one thread.
 final class SourceDrift {
 
   /// Each new version is not fully applied for a moment, and that is no drift.
@@ -125,8 +126,24 @@ final class SourceDrift {
 
   /// @param isExplained whether the entry of some name shows why a head is not fully applied
   Stream<Finding> ofHeads(Predicate<SourceZone> isExplained) {
-    return heads
-        .withFiles()
+    return heads.withFiles().flatMap(it -> ofPlans(it, isExplained).or(() -> ofSoa(it)).stream());
+  }
+
+  private Optional<Finding> ofSoa(SourceZone stored) {
+    return SoaTexts.ofHead(state, stored)
+        .map(detail ->
+            new Finding(
+                stored,
+                "",
+                stored.head().by().at(),
+                DriftCause.DRIFT_CAUSE_SOA_DIFFERS,
+                0,
+                detail,
+                false));
+  }
+
+  private Optional<Finding> ofPlans(SourceZone stored, Predicate<SourceZone> isExplained) {
+    return Optional.of(stored)
         .filter(it -> heads.stateOf(it) != HeadState.HEAD_STATE_LIVE && !isExplained.test(it))
         .map(this::notLive)
         .filter(

@@ -116,7 +116,8 @@ public final class PreviewedVersions {
             own.isEdited(),
             ancestry.apply(head.checkout().commit()),
             false,
-            Optional.empty());
+            Optional.empty(),
+            own.soa());
     Offer offer =
         new Offer(source.name(), "", state.revision(), own.checkout(), List.of(), List.of(offered))
             .with(

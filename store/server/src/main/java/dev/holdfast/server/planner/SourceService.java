@@ -177,6 +177,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             .setHeader(headers.of(moment))
             .addAllHeads(filled.messages())
             .setHeadCount(heads.total())
+            .setStoresSoas(heads.storesSoas())
             .setNextPageToken(filled.nextToken());
     heads.membership().ifPresent(it -> response.setSource(it.source()).setCertain(it.isCertain()));
     heads.branch().map(HeadMessages::message).ifPresent(response::setBranch);

@@ -276,7 +276,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
     return new Command.CreateZone(
         zone,
         soa(request.hasSoa(), request.getSoa()),
-        Serial.FIRST,
+        Serial.of(Integer.toUnsignedLong(request.getSerial())),
         RecordSetMessages.contents(Field.of("apex"), zone, request.getApexList()));
   }
 

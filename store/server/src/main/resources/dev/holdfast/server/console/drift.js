@@ -27,6 +27,7 @@ const CAUSES = {
   DRIFT_CAUSE_FILES_NOT_COMPARABLE: 'files not comparable',
   DRIFT_CAUSE_FILES_CONTESTED: 'files are contested',
   DRIFT_CAUSE_FILES_NOT_LIVE: 'files not fully applied',
+  DRIFT_CAUSE_SOA_DIFFERS: 'SOA differs from its file',
   DRIFT_CAUSE_ROLLED_BACK: 'rolled back',
   DRIFT_CAUSE_FROZEN: 'frozen',
   DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',

@@ -9,6 +9,7 @@ import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.FileSoa;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /// @param remarks what was left out of the files, or looks wrong in them
 /// @param ptrPriorities by owner name and type, octoDNS's `auto_arpa_priority`. Only the contents
 ///   of a single zone have them
+/// @param soas by zone, the SOA records of the zone files that have one
 public record PlannedContents(
     SortedTable<DomainName, RecordSets> endpoints,
     SortedTable<DomainName, SequencedSet<RecordType>> kept,
@@ -52,7 +54,8 @@ public record PlannedContents(
     List<Path> included,
     List<String> ignored,
     List<PlanProblem> remarks,
-    SortedTable<DomainName, Map<RecordType, Integer>> ptrPriorities) {
+    SortedTable<DomainName, Map<RecordType, Integer>> ptrPriorities,
+    SortedTable<DomainName, FileSoa> soas) {
 
   /// The contents of no files at all.
   public static final PlannedContents NONE =
@@ -74,6 +77,7 @@ public record PlannedContents(
     remarks = List.copyOf(remarks);
   }
 
+  /// The contents of files without PTR priorities and SOA records.
   public PlannedContents(
       SortedTable<DomainName, RecordSets> endpoints,
       SortedTable<DomainName, SequencedSet<RecordType>> kept,
@@ -83,7 +87,26 @@ public record PlannedContents(
       List<Path> included,
       List<String> ignored,
       List<PlanProblem> remarks) {
-    this(endpoints, kept, pools, zones, files, included, ignored, remarks, SortedTable.empty());
+    this(
+        endpoints,
+        kept,
+        pools,
+        zones,
+        files,
+        included,
+        ignored,
+        remarks,
+        SortedTable.empty(),
+        SortedTable.empty());
+  }
+
+  public Optional<FileSoa> soaOf(DomainName zone) {
+    return Optional.ofNullable(soas.get(zone));
+  }
+
+  public PlannedContents withSoas(SortedTable<DomainName, FileSoa> others) {
+    return new PlannedContents(
+        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities, others);
   }
 
   /// Whether the files name no endpoint at all. Such contents change nothing.
@@ -168,7 +191,8 @@ public record PlannedContents(
         included,
         ignored,
         remarks,
-        ptrPriorities);
+        ptrPriorities,
+        soas);
   }
 
   private static <V> SortedTable<DomainName, V> part(
@@ -206,7 +230,8 @@ public record PlannedContents(
         included,
         ignored,
         remarks,
-        ptrPriorities);
+        ptrPriorities,
+        soas);
   }
 
   public PlannedContents withTables(
@@ -214,12 +239,21 @@ public record PlannedContents(
       SortedTable<DomainName, SequencedSet<RecordType>> kept,
       SortedTable<DomainName, List<DynamicRecord>> pools) {
     return new PlannedContents(
-        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities);
+        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities, soas);
   }
 
   public PlannedContents withFiles(Set<DomainName> otherZones, List<String> others) {
     return new PlannedContents(
-        endpoints, kept, pools, otherZones, others, included, ignored, remarks, ptrPriorities);
+        endpoints,
+        kept,
+        pools,
+        otherZones,
+        others,
+        included,
+        ignored,
+        remarks,
+        ptrPriorities,
+        soas);
   }
 
   /// Compares the tables by identity, and therefore in constant time.
@@ -228,6 +262,7 @@ public record PlannedContents(
         && kept == other.kept
         && pools == other.pools
         && ptrPriorities == other.ptrPriorities
+        && soas == other.soas
         && zones == other.zones
         && files == other.files;
   }
@@ -235,7 +270,7 @@ public record PlannedContents(
   public PlannedContents withNotes(
       List<Path> included, List<String> ignored, List<PlanProblem> remarks) {
     return new PlannedContents(
-        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities);
+        endpoints, kept, pools, zones, files, included, ignored, remarks, ptrPriorities, soas);
   }
 
   /// The endpoints of these contents that are new or different compared with `before`.
@@ -280,7 +315,7 @@ public record PlannedContents(
       }
     }
     return new PlannedContents(
-        complete, newKept, pools, zones, files, included, ignored, remarks, ptrPriorities);
+        complete, newKept, pools, zones, files, included, ignored, remarks, ptrPriorities, soas);
   }
 
   /// These contents, with the record sets of `others` at their endpoints.
@@ -295,7 +330,8 @@ public record PlannedContents(
         included,
         ignored,
         remarks,
-        ptrPriorities);
+        ptrPriorities,
+        soas);
   }
 
   /// The desired state of one endpoint of the files, as a plan states it.

@@ -61,6 +61,7 @@ public final class DriftMessages {
       case DRIFT_CAUSE_FILES_NOT_COMPARABLE -> "files not comparable";
       case DRIFT_CAUSE_FILES_CONTESTED -> "files are contested";
       case DRIFT_CAUSE_FILES_NOT_LIVE -> "files not fully applied";
+      case DRIFT_CAUSE_SOA_DIFFERS -> "SOA differs from its file";
       case DRIFT_CAUSE_FROZEN -> "frozen";
       case DRIFT_CAUSE_ROLLED_BACK -> "rolled back";
       case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
@@ -94,6 +95,8 @@ public final class DriftMessages {
               + ACCEPT;
       case DRIFT_CAUSE_FILES_NOT_LIVE ->
           "If a plan waits, 'holdfast plan diff PLAN' shows why. Correct the entries of names that were rolled back, or give them back. Otherwise read the log of the source's planner, or submit the files again.";
+      case DRIFT_CAUSE_SOA_DIFFERS ->
+          "Follow the step in the detail. To keep the zone's SOA record, write its values into the zone file.";
       case DRIFT_CAUSE_HEALTH_UNKNOWN ->
           "This ends when the planner has checked each backend once. If it lasts, read the"
               + " planner's log.";

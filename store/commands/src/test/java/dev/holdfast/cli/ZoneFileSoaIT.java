@@ -1,0 +1,86 @@
+package dev.holdfast.cli;
+
+import static dev.holdfast.cli.SharedNode.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.Zone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: `plan submit` and `plan diff` count the SOA of a zone file, and say where it is not taken.
+class ZoneFileSoaIT {
+
+  @TempDir Path directory;
+
+  @Test
+  void aCreatedZoneTakesTheSoaOfItsFileAndARepeatedJobDoesNotBringItBack() throws IOException {
+    String zone = "plain.file-soa.test.";
+    String file = write(zone, 2_026_120_100, 3600);
+    done("plan", "submit", file, "--create-zones", "ns1.example.net.");
+    assertThat(live(zone)).isEqualTo("2026120100 3600");
+
+    write(zone, 2_026_120_200, 45);
+    assertThat(done("plan", "diff", file).out())
+        .contains(
+            "  - 300 SOA ns1.example.net. noc.example.net. 2026120100 7200 3600 1209600 3600",
+            "  + 300 SOA ns1.example.net. noc.example.net. 2026120200 7200 3600 1209600 45",
+            "They would change the SOA of 1 zone.");
+    assertThat(done("plan", "submit", file).err()).contains("does not have the SOA of its file");
+    assertThat(done("plan", "submit", file, "--enact").err()).contains("has a new SOA");
+    assertThat(live(zone)).isEqualTo("2026120200 45");
+
+    write(zone, 2_026_120_100, 3600);
+    assertThat(done("plan", "submit", file, "--enact").err())
+        .contains("is behind the zone's", "holdfast zone set-soa " + zone + " --minimum 3600");
+    assertThat(live(zone)).isEqualTo("2026120200 45");
+  }
+
+  @Test
+  void aSourceWaitsForAFreezeAndLeavesAManualChange() throws IOException {
+    String zone = "source.file-soa.test.";
+    String file = write(zone, 100, 3600);
+    String[] submit = {"plan", "submit", file, "--source", "file-soa", "--enact"};
+    done(Cli.with(submit, "--create-zones", "ns1.example.net."));
+
+    done("freeze", "--zone", zone, "--reason", "maintenance");
+    write(zone, 200, 45);
+    assertThat(done(submit).err()).contains("when its freeze ends");
+    assertThat(done("drift", zone).out()).contains("SOA differs from its file");
+    done("unfreeze", "--zone", zone);
+    assertThat(live(zone)).isEqualTo("200 45");
+    assertThat(done("drift", zone).out()).doesNotContain("SOA");
+
+    done("zone", "set-soa", zone, "--minimum", "7");
+    write(zone, 300, 45);
+    String command = "holdfast zone set-soa " + zone + " --minimum 45";
+    assertThat(done("plan", "diff", file, "--source", "file-soa").out())
+        .contains("300 7200 3600 1209600 7", command);
+    assertThat(done(submit).err()).contains("has a new SOA", command);
+    assertThat(live(zone)).isEqualTo("300 7");
+
+    done("source", "forget", "file-soa");
+  }
+
+  private String write(String zone, int serial, int minimum) throws IOException {
+    String text =
+        """
+        $TTL 300
+        @ SOA ns1.example.net. noc.example.net. %d 7200 3600 1209600 %d
+        @ NS ns1.example.net.
+        www A 192.0.2.1
+        """;
+    return Files.writeString(directory.resolve(zone + "zone"), text.formatted(serial, minimum))
+        .toString();
+  }
+
+  private static String live(String zone) {
+    try (HoldfastClient client = SharedNode.cluster().client("reader")) {
+      Zone found = client.zones().find(zone).orElseThrow();
+      return found.getSerial() + " " + found.getSoa().getMinimumSeconds();
+    }
+  }
+}
