@@ -111,7 +111,11 @@ public final class ReverseZones {
   /// Takes the place of [CombinedZones#offer] for a zone that was announced.
   public void offer(DomainName zone, Optional<PlannedContents> read) {
     if (ReverseTree.contains(zone)) {
-      stated.compute(zone, (_, _) -> read.isPresent() ? read : null);
+      if (read.isPresent()) {
+        stated.put(zone, read);
+      } else {
+        stated.remove(zone);
+      }
       changed.add(zone);
       arrangedFor = Optional.empty();
       return;

@@ -125,7 +125,7 @@ public final class PlanFileOptions {
   public PlanSource source(Path path) {
     if (!autoPtrZones.isEmpty() && (Files.isRegularFile(path) || SplitZone.isNamedAsOne(path))) {
       throw CommandException.usage(
-          "--auto-ptr needs the directory with the plan files of all zones, and %s is none. In a configuration of octoDNS, use the source auto-arpa instead."
+          "--auto-ptr needs the directory with the plan files of all zones, and not %s. In a configuration of octoDNS, use the source auto-arpa instead."
               .formatted(path));
     }
     return new PlanSource(
