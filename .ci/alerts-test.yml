@@ -257,6 +257,21 @@ tests:
               summary: 'Signed zones that resolvers reject, because no DS record at the parent matches their keys: 2'
               runbook: runbook.md#HoldfastZoneBogus
 
+  - name: a secondary stays ahead; only the leader measures that
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_secondary_delay_max_seconds{instance="n1"}', values: '0+60x20'}
+      - {series: 'holdfast_secondary_delay_max_seconds{instance="n2"}', values: '0x20'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: HoldfastSecondaryDiffers, exp_alerts: []}
+      - eval_time: 15m
+        alertname: HoldfastSecondaryDiffers
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: The copy of a zone at a secondary has not been current for 15m 0s
+              runbook: runbook.md#HoldfastSecondaryDiffers
+
   - name: keys wait for a day
     interval: 1m
     input_series:

@@ -381,6 +381,13 @@ groups:
           summary: '{{ $labels.instance }} answers {{ $value | humanizePercentage }} of the DNS queries with SERVFAIL'
           runbook: runbook.md#HoldfastDnsServfail
 
+      - alert: HoldfastSecondaryDiffers
+        expr: max(holdfast_secondary_delay_max_seconds) > 600
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The copy of a zone at a secondary has not been current for {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastSecondaryDiffers
+
       - alert: HoldfastZoneBogus
         expr: max(holdfast_signing_zones_rejected) > 0
         labels: {severity: page}
