@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads one record set: `{type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}`, with or without
-/// weights.
+/// weights and rules.
 final class RecordReader {
 
   private static final List<String> KEYS = List.of("type", "ttl", "value", "values");
 
   /// The keys that other readers handle.
   private static final List<String> SECTIONS =
-      List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY);
+      List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY, RuleReader.KEY);
 
   private static final List<String> KEYS_OF_SHORT_FORM =
       List.of(
@@ -42,6 +42,7 @@ final class RecordReader {
           "values",
           HealthCheckReader.KEY,
           PoolReader.FALLBACK,
+          RuleReader.KEY,
           HoldfastOptions.KEY,
           OctodnsOptions.KEY);
 
@@ -56,7 +57,6 @@ final class RecordReader {
               SECTIONS,
               List.of(
                   "pools",
-                  "rules",
                   "healthcheck",
                   "ignored",
                   "excluded",
@@ -112,6 +112,7 @@ final class RecordReader {
     HoldfastOptions.refuseWithoutPools(fields);
     Optional<AliasReader.Kind> alias = AliasReader.Kind.of(fields);
     RecordType type = alias.isPresent() ? RecordType.CNAME : type();
+    refuseMisplacedRules(alias.isEmpty() && RecordSet.canVary(type));
     if (ShortForm.isUsedBy(fields)) {
       ShortForm.refuseBothForms(fields);
       fields.without(NOTES).allowOnly(KEYS_OF_SHORT_FORM, "a record set with 'healthcheck'");
@@ -129,14 +130,36 @@ final class RecordReader {
         return new PlannedRecord.Pooled(
             ShortForm.read(owner, fields, valuesKey(), ttlSeconds, reader));
       }
-      ValueList values = values(reader);
-      RecordSet set = new RecordSet(type, ttlSeconds, values.rdata(), values.weights());
+      RecordSet set = values(fields, valuesKey(), ttlSeconds, reader);
       return fields.has(PoolReader.KEY)
           ? new PlannedRecord.Pooled(PoolReader.read(owner, fields, set, reader))
-          : new PlannedRecord.Stated(set);
+          : new PlannedRecord.Stated(withVariants(set, reader));
     } catch (InvalidRecordException problem) {
       throw new YamlProblem(fields.mapping().line(), fields.key(), problem.getMessage());
     }
+  }
+
+  private void refuseMisplacedRules(boolean canVary) {
+    if (fields.has(RuleReader.KEY) && !canVary) {
+      throw fields.problem(
+          RuleReader.KEY, "only records of type A, AAAA and CNAME can have rules; remove it");
+    }
+    if (fields.has(RuleReader.KEY) && fields.has(PoolReader.KEY)) {
+      throw fields.problem(
+          RuleReader.KEY, "the record also has 'dynamic'; write all its rules below that key");
+    }
+  }
+
+  private RecordSet withVariants(RecordSet defaultRule, ValueReader reader) {
+    List<RuleReader.Rule> rules = RuleReader.readWithValues(fields);
+    if (rules.isEmpty()) {
+      return defaultRule;
+    }
+    List<RecordSet> parts = new ArrayList<>(List.of(defaultRule));
+    for (RuleReader.Rule rule : rules) {
+      parts.add(values(rule.fields(), rule.valuesKey(), defaultRule.ttlSeconds(), reader));
+    }
+    return RecordSet.joined(parts, rules.stream().map(RuleReader.Rule::clients).toList());
   }
 
   /// octoDNS ignores every unknown key, and people use such keys for notes. A key that may be a
@@ -215,15 +238,20 @@ final class RecordReader {
     throw new YamlProblem(fields.mapping().line(), fields.key(), reason);
   }
 
-  private ValueList values(ValueReader reader) {
-    String name = valuesKey();
-    YamlTree given = fields.required(name);
-    String key = YamlPath.below(fields.key(), name);
+  /// @param parent the record set or one of its rules
+  private RecordSet values(Fields parent, String name, int ttlSeconds, ValueReader reader) {
+    YamlTree given = parent.required(name);
+    String key = YamlPath.below(parent.key(), name);
     ValueList values = new ValueList(reader);
     if (given instanceof YamlTree.Sequence(int line, List<YamlTree> items)) {
       if (items.isEmpty()) {
         throw new YamlProblem(
-            line, key, "the list is empty; to retire the name, write [] after it");
+            line,
+            key,
+            "the list is empty; "
+                + (parent.equals(fields)
+                    ? "to retire the name, write [] after it"
+                    : "remove the rule"));
       }
       for (int i = 0; i < items.size(); i++) {
         values.add(items.get(i), YamlPath.item(key, i));
@@ -231,7 +259,7 @@ final class RecordReader {
     } else {
       values.add(given, key);
     }
-    return values;
+    return new RecordSet(reader.type(), ttlSeconds, values.rdata(), values.weights());
   }
 
   /// Collects the values of a record set with their weights, and drops duplicates.

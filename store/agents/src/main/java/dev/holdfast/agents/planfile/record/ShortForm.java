@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 /// Reads the short form of a checked pool: `{type: A, values: [...], healthcheck: URL}`, with
 /// optional backups under `fallback`.
 ///
-/// The result equals that of octoDNS's `dynamic` with the pools `main` and `spare` and one rule.
-/// The store keeps these names, so changing them would edit every record that has this form.
+/// The result equals that of octoDNS's `dynamic` with the pools `main` and `spare` and one rule,
+/// before which each entry of `rules` adds a rule with the pool `rule-1`, `rule-2` and so on. The
+/// store keeps these names, so changing them would edit every record that has this form.
 ///
 /// Planners of release 0.3.0 refuse the key `healthcheck`. They take a key such as `check` for a
 /// note, and would publish the values without any check.
@@ -98,7 +99,20 @@ final class ShortForm {
     return DynamicRecord.of(
         PoolReader.source(record, reader.remarks()),
         owner,
-        addresses.addTo(new PooledSet(lastResort, pools, own.policy(), List.of(), check)));
+        addresses.addTo(
+            new PooledSet(
+                lastResort, pools, own.policy(), rules(record, reader, addresses), check)));
+  }
+
+  private static List<PooledSet.Rule> rules(
+      Fields record, ValueReader reader, CheckAddresses addresses) {
+    List<PooledSet.Rule> rules = new ArrayList<>();
+    for (RuleReader.Rule rule : RuleReader.readWithValues(record)) {
+      Pool pool =
+          pool("rule-" + (rules.size() + 1), rule.fields(), rule.valuesKey(), reader, addresses);
+      rules.add(new PooledSet.Rule(rule.clients(), List.of(pool)));
+    }
+    return rules;
   }
 
   /// Unlike in octoDNS's pools, `192.0.2.1` may stand for `{value: 192.0.2.1}`.

@@ -8,9 +8,12 @@ import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.RecordSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,6 +173,51 @@ class ShortFormTest {
 
     assertThat(contents.definition(OWNER).pooled().getFirst().checks()).hasSize(2);
     assertThat(contents.remarks()).isEmpty();
+  }
+
+  @Test
+  void rulesGiveANameAnInternalAndAPublicAnswer() throws IOException {
+    PlannedContents contents =
+        read("type: A, value: 192.0.2.1, rules: [{subnets: [10.0.0.0/8], value: 10.0.0.1}]");
+
+    RecordSet set = contents.endpoints().get(OWNER).asList().getFirst();
+    assertThat(set.conditions()).hasToString("[10.0.0.0/8]");
+    assertThat(set.split())
+        .extracting(it -> it.rdata().stream().map(Network::addressText).toList())
+        .containsExactly(List.of("192.0.2.1"), List.of("10.0.0.1"));
+    assertThat(contents.pooled()).isEmpty();
+    assertThat(contents.remarks()).isEmpty();
+  }
+
+  @Test
+  void withACheckEachRuleHasAPool() throws IOException {
+    assertSame(
+        "type: A, value: 192.0.2.1, healthcheck: https:///_dns, rules: [{subnets: 10.0.0.0/8, values: [10.0.0.1, 10.0.0.2]}]",
+        """
+        type: A, value: 192.0.2.1, dynamic: {rules: [{subnets: [10.0.0.0/8], pool: rule-1}, {pool: main}], pools: {
+        main: {values: [{value: 192.0.2.1}]}, rule-1: {values: [{value: 10.0.0.1}, {value: 10.0.0.2}]}}}
+        """);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          type: A     | {value: 10.0.0.1}                       | rules[0]: a rule needs 'subnets' or 'geos'
+          type: A     | {subnets: [10.0.0.0/8]}                 | rules[0]: a rule needs 'subnets' or 'geos', and either 'value'
+          type: A     | {subnets: [10.0.0.0/8], values: []}     | rules[0].values: the list is empty; remove the rule
+          type: A     | {subnets: [10.0.0.0/8], value: fd00::1} | rules[0].value: A value 'fd00::1'
+          type: A     | {subnets: [10.0.0.1/8], value: 1.1.1.1} | rules[0].subnets[0]:
+          type: A     | {pool: a}                               | rules[0].pool: a rule has no such key
+          type: TXT   | {subnets: [10.0.0.0/8], value: a}       | rules: only records of type A, AAAA and CNAME
+          type: ALIAS | {subnets: [10.0.0.0/8], value: a.}      | rules: only records of type A, AAAA and CNAME
+          type: A, dynamic: {} | {geos: [EU], value: 1.1.1.1}   | rules: the record also has 'dynamic'
+          """)
+  void aWrongRuleIsAnErrorWithItsPlace(String record, String rule, String problem) {
+    assertThatThrownBy(() -> read("%s, value: 192.0.2.1, rules: [%s]".formatted(record, rule)))
+        .hasMessageContaining("eu.example.yaml:1: www." + problem);
   }
 
   @Test
