@@ -1,8 +1,10 @@
 package dev.holdfast.dns.view;
 
+import dev.holdfast.dns.lookup.LookupPath;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Alias;
@@ -10,6 +12,7 @@ import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 
 /// Decides which records of the visible zones would reveal a hidden one: its delegation with DS
 /// records and glue, its entry in the catalog, and the addresses that an ALIAS has copied from it.
+///
+/// All other records of a parent zone stay. Without the delegation, the parent answers with those
+/// at and below the hidden apex, such as a public address or an ACME challenge.
 ///
 /// @param apexes of the hidden zones, which need not exist
 record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catalog) {
@@ -37,6 +43,26 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
     return catalog.filter(apex::equals).isPresent();
   }
 
+  private Stream<DomainName> apexesWithin(Zone zone) {
+    return apexes.tailSet(zone.name()).stream().takeWhile(apex -> apex.isWithin(zone.name()));
+  }
+
+  /// The names whose addresses are glue of the records of `zone` at `name`, if that is a hidden
+  /// delegation. A name server outside the hidden zones is a public host.
+  Stream<DomainName> glueOf(Zone zone, DomainName name) {
+    return apexes.contains(name)
+        ? zone.contents(name).find(RecordType.NS).stream()
+            .flatMap(set -> set.rdata().stream())
+            .map(server -> DomainName.fromWire(server.toBytes()))
+            .filter(server -> server.isWithin(zone.name()) && covers(server, zone.name()))
+        : Stream.empty();
+  }
+
+  private boolean isGlue(Zone zone, DomainName name) {
+    return covers(name, zone.name())
+        && apexesWithin(zone).flatMap(apex -> glueOf(zone, apex)).anyMatch(name::equals);
+  }
+
   /// The names of `zone` that may have hidden records. It reads the whole zone only if the store
   /// has ALIAS records or pools of CNAMEs.
   Stream<DomainName> candidates(Zones store, Zone zone) {
@@ -44,8 +70,7 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
       return zone.endpoints().keySet().stream();
     }
     Stream<DomainName> delegated =
-        apexes.tailSet(zone.name()).stream()
-            .takeWhile(apex -> apex.isWithin(zone.name()))
+        apexesWithin(zone)
             .flatMap(apex -> Stream.concat(Stream.of(apex), zone.answeringBelow(apex)));
     return store.aliases().followers() == 0
         ? delegated
@@ -56,18 +81,30 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
                 .map(Map.Entry::getKey));
   }
 
-  /// The records of `live` that clients may get, at `name` in the visible zone `apex`.
-  RecordSets visible(Zones store, DomainName apex, DomainName name, Live live) {
+  /// The records of `live` that clients may get, at `name` in the visible `zone`.
+  RecordSets visible(Zones store, Zone zone, DomainName name, Live live) {
     RecordSets contents = live.contents();
-    if (covers(name, apex) || (isCatalog(apex) && listsHiddenZone(contents))) {
+    if (isCatalog(zone.name()) && listsHiddenZone(contents)) {
       return RecordSets.NONE;
     }
-    for (Alias alias : live.definition().aliases()) {
-      if (leadsToHiddenZone(store, alias)) {
-        contents = contents.without(alias.type());
-      }
+    if (apexes.contains(name)) {
+      contents = contents.without(RecordType.NS).without(RecordType.DS);
+    }
+    if (isGlue(zone, name)) {
+      contents = contents.without(RecordType.A).without(RecordType.AAAA);
+    }
+    for (RecordType copied : copiedTypes(store, live)) {
+      contents = contents.without(copied);
     }
     return contents;
+  }
+
+  /// The types of the addresses that an ALIAS of `live` has copied from a hidden zone.
+  List<RecordType> copiedTypes(Zones store, Live live) {
+    return live.definition().aliases().stream()
+        .filter(alias -> live.contents().has(alias.type()) && leadsToHiddenZone(store, alias))
+        .map(Alias::type)
+        .toList();
   }
 
   private boolean listsHiddenZone(RecordSets member) {
@@ -78,6 +115,7 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
   }
 
   /// Follows CNAMEs, wildcards and further ALIAS records, as the store does to find the addresses.
+  /// It also follows DNAMEs, as the resolver of a planner does.
   private boolean leadsToHiddenZone(Zones store, Alias alias) {
     Set<DomainName> targets = Set.of(alias.target());
     for (int hop = 0; hop < Aliases.MAX_CHAIN && !targets.isEmpty(); hop++) {
@@ -87,13 +125,20 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
           return true;
         }
         AliasResolver.answering(store, target)
-            .ifPresent(found -> {
-              further.addAll(found.contents().aliasTargets());
-              found.definition().alias(alias.type()).map(Alias::target).ifPresent(further::add);
-            });
+            .ifPresentOrElse(
+                found -> {
+                  further.addAll(found.contents().aliasTargets());
+                  found.definition().alias(alias.type()).map(Alias::target).ifPresent(further::add);
+                },
+                () -> redirected(store, target).ifPresent(further::add));
       }
       targets = further;
     }
     return false;
+  }
+
+  private static Optional<DomainName> redirected(Zones store, DomainName name) {
+    return LookupPath.of(store, name, RecordType.A, RecordSet::flattened)
+        .flatMap(path -> path.visits().getFirst().target());
   }
 }

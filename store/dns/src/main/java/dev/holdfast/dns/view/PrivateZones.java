@@ -3,9 +3,11 @@ package dev.holdfast.dns.view;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.zone.Zones;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -29,9 +31,16 @@ public record PrivateZones(Map<DomainName, List<Network>> networks) {
     return hides(apex, Rdata.of(client.getAddress()));
   }
 
-  private boolean hides(DomainName apex, Rdata client) {
+  public boolean hides(DomainName apex, Rdata client) {
     return networks.containsKey(apex)
         && networks.get(apex).stream().noneMatch(it -> it.holds(client));
+  }
+
+  /// One version of the zones as `client` gets it. This may read all names, so the DNS server keeps
+  /// [ZoneViews] instead.
+  public Zones visibleTo(Rdata client, Zones store) {
+    HiddenRecords hidden = new HiddenRecords(new TreeSet<>(hiddenFrom(client)), Optional.empty());
+    return new ZoneView(0, () -> store, hidden).zones().get();
   }
 
   Set<DomainName> hiddenFrom(Rdata client) {

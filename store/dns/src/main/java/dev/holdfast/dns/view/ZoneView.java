@@ -5,6 +5,7 @@ import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.pcollections.TreePSet;
 
 /// The zones as some clients get them: without the hidden zones, and without the [HiddenRecords] of
@@ -37,7 +39,12 @@ public final class ZoneView {
   /// The apex of each name whose ALIAS has hidden addresses.
   private final SortedMap<DomainName, DomainName> aliases = new TreeMap<>();
 
-  private final Set<DomainName> aliasesSinceStart = ConcurrentHashMap.newKeySet();
+  /// The apex of each name that shows a private address at or below a hidden apex.
+  private final SortedMap<DomainName, DomainName> exposed = new TreeMap<>();
+
+  /// The names that have been glue of a hidden delegation, or an ALIAS with hidden addresses.
+  private final Set<DomainName> hiddenSinceStart = ConcurrentHashMap.newKeySet();
+
   private volatile Version version = new Version(Zones.NONE, Zones.NONE);
 
   private record Version(Zones store, Zones visible) {}
@@ -68,14 +75,21 @@ public final class ZoneView {
   public boolean hidesHistory(DomainName apex, DomainName name) {
     return !hidden.apexes().isEmpty()
         && (hidden.isCatalog(apex)
-            || hidden.covers(name, apex)
-            || aliasesSinceStart.contains(name));
+            || hidden.apexes().contains(name)
+            || hiddenSinceStart.contains(name));
   }
 
   /// Brings the view up to date, and returns the names that lack the addresses of their ALIAS.
   public synchronized List<DomainName> hiddenAliases() {
     var _ = zones().get();
     return List.copyOf(aliases.keySet());
+  }
+
+  /// Brings the view up to date, and returns the names at or below a hidden apex at which a parent
+  /// zone shows a private address. Such a record is more likely meant for the private zone.
+  public synchronized List<DomainName> exposedNames() {
+    var _ = zones().get();
+    return List.copyOf(exposed.keySet());
   }
 
   private Zones current() {
@@ -118,38 +132,55 @@ public final class ZoneView {
     if (zone.isEmpty()) {
       reduced.remove(apex);
       aliases.values().removeIf(apex::equals);
+      exposed.values().removeIf(apex::equals);
     } else if (was.isEmpty()) {
       hidden.candidates(next, zone.get()).forEach(name -> followName(next, zone.get(), name));
     } else {
       was.get()
           .endpoints()
-          .differences(zone.get().endpoints(), (name, _, _) -> followName(next, zone.get(), name));
+          .differences(
+              zone.get().endpoints(),
+              (name, _, _) -> {
+                followName(next, zone.get(), name);
+                Stream.concat(hidden.glueOf(was.get(), name), hidden.glueOf(zone.get(), name))
+                    .forEach(server -> followName(next, zone.get(), server));
+              });
     }
   }
 
   /// Finds the hidden records of one name, and returns whether its entry in [#reduced] has changed.
   private boolean followName(Zones next, Zone zone, DomainName name) {
-    Optional<Live> rest =
-        zone.endpoint(name).flatMap(it -> rest(next, zone.name(), name, it.live()));
-    if (rest.isEmpty()) {
-      aliases.remove(name, zone.name());
-      return reduced.containsKey(zone.name()) && reduced.get(zone.name()).remove(name) != null;
+    DomainName apex = zone.name();
+    Optional<Live> live = zone.endpoint(name).map(Endpoint::live);
+    RecordSets visible =
+        live.map(it -> hidden.visible(next, zone, name, it)).orElse(RecordSets.NONE);
+    boolean isReduced = visible.size() < zone.contents(name).size();
+    boolean isAlias = isReduced && !hidden.copiedTypes(next, live.orElseThrow()).isEmpty();
+    hidden.glueOf(zone, name).forEach(hiddenSinceStart::add);
+    if (isAlias) {
+      hiddenSinceStart.add(name);
     }
-    if (!hidden.isCatalog(zone.name()) && !hidden.covers(name, zone.name())) {
-      aliases.put(name, zone.name());
-      aliasesSinceStart.add(name);
+    note(aliases, name, apex, isAlias);
+    note(
+        exposed,
+        name,
+        apex,
+        hidden.covers(name, apex)
+            && visible.asList().stream().anyMatch(RecordSet::hasPrivateAddress));
+    if (!isReduced) {
+      return reduced.containsKey(apex) && reduced.get(apex).remove(name) != null;
     }
-    Endpoint endpoint = Endpoint.first(rest.get());
-    return !endpoint.equals(
-        reduced.computeIfAbsent(zone.name(), _ -> new TreeMap<>()).put(name, endpoint));
+    Endpoint rest = Endpoint.first(new Live(live.get().generation(), visible, live.get().change()));
+    return !rest.equals(reduced.computeIfAbsent(apex, _ -> new TreeMap<>()).put(name, rest));
   }
 
-  /// Returns `live` without its hidden records, or empty if it has none.
-  private Optional<Live> rest(Zones next, DomainName apex, DomainName name, Live live) {
-    RecordSets visible = hidden.visible(next, apex, name, live);
-    return visible.size() == live.contents().size()
-        ? Optional.empty()
-        : Optional.of(new Live(live.generation(), visible, live.change()));
+  private static void note(
+      Map<DomainName, DomainName> names, DomainName name, DomainName apex, boolean isListed) {
+    if (isListed) {
+      names.put(name, apex);
+    } else {
+      names.remove(name, apex);
+    }
   }
 
   /// The set of apexes stays the same object where it can, because a new one empties the cache of

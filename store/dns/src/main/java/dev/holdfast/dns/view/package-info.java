@@ -5,5 +5,5 @@
 /// no rules for private zones.
 ///
 /// Invariant: a client outside the networks of a private zone gets the responses of a store that
-/// lacks the zone.
+/// lacks the zone and its delegation.
 package dev.holdfast.dns.view;

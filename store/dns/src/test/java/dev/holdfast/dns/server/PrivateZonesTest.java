@@ -55,7 +55,7 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 
 /// Goal: clients outside the networks of a private zone get the responses of a server that never
-/// had the zone.
+/// had the zone and its delegation.
 class PrivateZonesTest {
   private static final String PUBLIC =
       """
@@ -65,6 +65,9 @@ class PrivateZonesTest {
       mail MX 10 ns.corp
       *.wild CNAME db.corp
       text TXT "stays"
+      corp A 192.0.2.3
+      _acme-challenge.db.corp TXT "token"
+      ns.corp TXT "no glue"
       """;
   private static final String DELEGATION =
       "corp NS ns.corp\nns.corp A 10.0.0.53\ncorp DS 1 13 2 %s\n".formatted("ab".repeat(32));
@@ -152,6 +155,7 @@ class PrivateZonesTest {
     Signing signing = SigningServer.signing(Algorithm.ED25519, 1, false);
     UnaryOperator<Zone> sign = zone -> isSigned ? SigningServer.signed(zone, signing) : zone;
     Zone parent = withAlias(zone("example.", PUBLIC + DELEGATION), "text", "x.wild.example.");
+    parent = withAlias(parent, "renamed", "db.moved.example.");
     publish(sign.apply(withAlias(parent, "flat", "text.example.")));
     Zones without = Zones.NONE.with(child).with(sign.apply(zone("example.", PUBLIC)));
 
@@ -170,6 +174,8 @@ class PrivateZonesTest {
     assertThat(addresses(inside, "db.corp.example.")).containsExactly("10.0.0.1");
     assertThat(addresses(inside, "flat.example.")).containsExactly("10.0.0.1");
     assertThat(inside.overTcp(Messages.query("example. AXFR")).toString()).contains("10.0.0.53");
+    assertThat(addresses(inside, "corp.example.")).isEmpty();
+    assertThat(addresses(outside, "corp.example.")).containsExactly("192.0.2.3");
     assertThat(addresses(outside, "www.open.corp.example.")).containsExactly("192.0.2.2");
   }
 
@@ -178,11 +184,21 @@ class PrivateZonesTest {
     List<Message> queries = new ArrayList<>();
     Stream<String> below =
         Stream.of(
-            "corp", "db.corp", "ns.corp", "open.corp", "link", "db.moved", "mail", "text", "flat");
+            "corp",
+            "db.corp",
+            "ns.corp",
+            "open.corp",
+            "link",
+            "db.moved",
+            "mail",
+            "text",
+            "flat",
+            "renamed",
+            "_acme-challenge.db.corp");
     for (String name :
         Stream.concat(Stream.of("example.", "lab.", "db.lab."), below.map(it -> it + ".example."))
             .toList()) {
-      for (String type : List.of("A", "SOA", "MX", "DS", "NSEC", "ANY", "AXFR")) {
+      for (String type : List.of("A", "NS", "TXT", "SOA", "MX", "DS", "NSEC", "ANY", "AXFR")) {
         Message query = Messages.query(name + " " + type);
         query.addRecord(
             new OPTRecord(1232, 0, 0, ExtendedFlags.DO, Varied.option("10.1.2.0/24")),
@@ -285,6 +301,35 @@ class PrivateZonesTest {
 
     assertThat(changesSince(2)).contains("stays");
     assertThat(changesSince(3)).contains("192.0.2.9").doesNotContain("stays");
+  }
+
+  @Test
+  void aChallengeBelowAPrivateZoneNeedsNoFullTransfer() throws IOException {
+    publish(zone("example.", PUBLIC + DELEGATION));
+
+    put("_acme-challenge.db.corp.example.", RecordType.TXT, "next");
+
+    assertThat(changesSince(1)).contains("token", "next").doesNotContain("stays");
+  }
+
+  @Test
+  void anIncrementalTransferDoesNotDeleteGlueThatTheViewNeverSaw() throws IOException {
+    publish(zone("example.", PUBLIC + DELEGATION));
+
+    put("ns.corp.example.", RecordType.TXT, "only");
+
+    assertThat(changesSince(1)).contains("only").doesNotContain("10.0.0.");
+  }
+
+  @Test
+  void anAddressIsHiddenWhileItIsGlueAndReportedAfterwards() throws IOException {
+    publish(zone("example.", PUBLIC + DELEGATION + "new.corp A 10.0.0.54\n"));
+    assertThat(views.all().getFirst().exposedNames()).hasToString("[new.corp.example.]");
+
+    put("corp.example.", RecordType.NS, "new.corp.example.");
+
+    assertThat(addresses(outside, "new.corp.example.")).isEmpty();
+    assertThat(views.all().getFirst().exposedNames()).hasToString("[ns.corp.example.]");
   }
 
   private String changesSince(int serial) throws IOException {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Dnskey;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +48,10 @@ class SignedHereIT {
   private static final List<String> INNER =
       List.of("inner.example.", "inner.alias.example.", "inner.empty.example.");
 
-  private final SigningServer server = new SigningServer(SigningServer.SECRET);
+  private static final PrivateZones HIDDEN =
+      new PrivateZones(Map.of(DomainName.of("corp.example."), List.of(Network.of("10.0.0.0/8"))));
+
+  private final SigningServer server = new SigningServer(SigningServer.SECRET, HIDDEN);
 
   @TempDir private Path directory;
 
@@ -68,12 +74,7 @@ class SignedHereIT {
           .all()
           .forEach(server::publish);
     }
-    String key = RdataText.print(RecordType.DNSKEY, signing.ksk().key().dnskey().rdata());
-    Path anchor = Files.writeString(directory.resolve("anchor"), "example. DNSKEY " + key + "\n");
-    Files.writeString(
-        directory.resolve("delv.conf"),
-        "trust-anchors { example. static-key %s\"; };\n"
-            .formatted(key.replaceFirst("^(\\d+ \\d+ \\d+ )", "$1\"")));
+    Path anchor = trust(signing);
 
     try (Unbound unbound =
         Unbound.before(server.address(), SampleZone.APEX, anchor, directory.resolve("unbound"))) {
@@ -103,6 +104,48 @@ class SignedHereIT {
         assertThat(delv(name + " A")).as(name).contains("fully validated", "nxdomain");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void outsidersValidateWhatTheParentOfAPrivateZoneAnswers(boolean nxdomain) throws Exception {
+    Signing signing = SigningServer.signing(Algorithm.ED25519, 1, false);
+    String head = "$ORIGIN %s\n$TTL 60\n@ SOA ns.test. host 1 1 1 1 1\n@ NS ns.test.\n";
+    Zone parent =
+        TestZones.zone(
+            head.formatted("example.")
+                + """
+                corp NS ns.corp
+                corp DS 1 13 2 %s
+                corp A 192.0.2.1
+                ns.corp A 10.0.0.53
+                _acme-challenge.db.corp TXT token
+                link CNAME db.corp
+                """
+                    .formatted("ab".repeat(32)));
+    server.publish(
+        SigningServer.signed(parent, nxdomain ? SigningServer.withNxdomain(signing) : signing));
+    server.publish(TestZones.zone(head.formatted("corp.example.") + "db A 10.0.0.1\n"));
+    trust(signing);
+
+    assertThat(delv("corp.example. A")).contains("fully validated", "192.0.2.1");
+    assertThat(delv("_acme-challenge.db.corp.example. TXT")).contains("fully validated", "token");
+    for (String question :
+        List.of("corp.example. DS", "corp.example. NS", "ns.corp.example. A", "link.example. A")) {
+      assertThat(delv(question))
+          .contains("resolution failed: ncache", "fully validated")
+          .doesNotContain("10.0.0.");
+    }
+  }
+
+  /// Makes the key the trust anchor of `delv`, and returns the file with that of unbound.
+  private Path trust(Signing signing) throws IOException {
+    String key = RdataText.print(RecordType.DNSKEY, signing.ksk().key().dnskey().rdata());
+    Files.writeString(
+        directory.resolve("delv.conf"),
+        "trust-anchors { example. static-key %s\"; };\n"
+            .formatted(key.replaceFirst("^(\\d+ \\d+ \\d+ )", "$1\"")));
+    return Files.writeString(directory.resolve("anchor"), "example. DNSKEY " + key + "\n");
   }
 
   private static Message ask(Unbound unbound, String question) throws IOException {

@@ -8,6 +8,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
@@ -48,6 +49,10 @@ public final class SigningServer implements AutoCloseable {
   private volatile Duration clockAhead = Duration.ZERO;
 
   SigningServer(ClusterSecret secret) {
+    this(secret, PrivateZones.NONE);
+  }
+
+  SigningServer(ClusterSecret secret, PrivateZones privateZones) {
     signer = new Signer(() -> secret, () -> Instant.now().plus(clockAhead), 1 << 24);
     TransferResponder transfers =
         new TransferResponder(
@@ -61,7 +66,7 @@ public final class SigningServer implements AutoCloseable {
             DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .transfers(transfers)
                 .build(),
-            ZoneViews.single(() -> zones),
+            new ZoneViews(() -> zones, privateZones, Optional.empty()),
             AnswerPolicy.ALWAYS,
             TsigKeys.NONE,
             signer,

@@ -83,6 +83,12 @@ public final class PrivateZoneMonitor implements AutoCloseable {
           "An ALIAS leads into a private zone (at %s). Clients outside the networks of that zone do not get its addresses."
               .formatted(few(aliases)));
     }
+    List<DomainName> exposed = views.get().all().getFirst().exposedNames();
+    if (!exposed.isEmpty()) {
+      found.add(
+          "A public zone has private addresses at or below the name of a private zone (at %s). All other clients get them; move them into the private zone."
+              .formatted(few(exposed)));
+    }
     found.stream().filter(it -> !warnings.contains(it)).forEach(log::warn);
     warnings = List.copyOf(found);
   }

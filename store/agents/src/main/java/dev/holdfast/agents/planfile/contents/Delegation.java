@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /// The names that the file of one zone has within another zone. They belong to the outer zone,
 /// whatever their records are, and never replace the records that the inner zone has at the same
-/// names. Of these records, only a delegation and its glue are of use.
+/// names. Unless the inner zone is private, only a delegation and its glue are of use.
 public final class Delegation {
 
   private Delegation() {}
@@ -104,7 +104,7 @@ public final class Delegation {
     List<String> remarks = new ArrayList<>(0);
     if (!files.pools().getOrDefault(owner, List.of()).stream().allMatch(DynamicRecord::isAlias)) {
       remarks.add(
-          "%s is glue of a delegation, so its backends are not checked and its first pool is published"
+          "%s is glue of a delegation or lies within another zone, so its backends are not checked and its first pool is published"
               .formatted(owner));
     }
     List<String> hidden =
@@ -116,7 +116,7 @@ public final class Delegation {
             .toList();
     if (!hidden.isEmpty()) {
       remarks.add(
-          "another zone answers for %s, so its records of type %s in zone %s are never answered; move them to the file of the other zone"
+          "another zone answers for %s, so its records of type %s in zone %s are never answered, except to the clients from which that zone is hidden as a private one; otherwise move them to the file of the other zone"
               .formatted(owner, String.join(" and ", hidden), zone));
     }
     return remarks;
