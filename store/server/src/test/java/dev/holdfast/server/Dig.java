@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.xbill.DNS.ClientSubnetOption;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -24,6 +25,13 @@ final class Dig {
   Dig(int port) {
     resolver = new SimpleResolver(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     resolver.setTimeout(TestTimeouts.WAIT);
+  }
+
+  /// A client that sends this address as its EDNS Client Subnet.
+  Dig claiming(String address) {
+    Dig other = new Dig(resolver.getPort());
+    other.resolver.setEDNS(0, 0, 0, new ClientSubnetOption(32, InetAddress.ofLiteral(address)));
+    return other;
   }
 
   /// @param values the rdata of the answer section, in text form

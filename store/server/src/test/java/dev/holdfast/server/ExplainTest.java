@@ -16,6 +16,7 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.explain.Explanation;
 import dev.holdfast.server.explain.Query;
 import dev.holdfast.testing.TestTimeouts;
@@ -419,7 +420,10 @@ class ExplainTest {
         new Explanation(
             one.replica().applied().state(),
             "tester",
-            Query.of(query("n5.of%d.example.".formatted(count)).build(), GeoIpTable.none()));
+            Query.of(
+                query("n5.of%d.example.".formatted(count)).build(),
+                GeoIpTable.none(),
+                DnsClients.UNRESTRICTED));
     assertThat(text(explanation.ofPresent().build())).contains("max-endpoints-changed");
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     long before = threads.getCurrentThreadAllocatedBytes();

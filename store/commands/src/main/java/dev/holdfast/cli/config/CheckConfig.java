@@ -12,6 +12,7 @@ import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.config.Setting;
 import dev.holdfast.server.config.TrafficConfig;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -73,11 +74,19 @@ final class CheckConfig implements Callable<Integer> {
       spec.commandLine()
           .getOut()
           .printf(
-              "The zone %s is private to %s.%n",
+              "The zone %s is private to %s. Other clients get the records that a parent zone has at and below that name, except the delegation.%n",
               apex,
               privateZones.networks().get(apex).stream()
                   .map(Network::toString)
                   .collect(Collectors.joining(", ")));
+    }
+    List<Network> internal = config.dns().clients().internalNetworks().networks();
+    if (!internal.isEmpty()) {
+      spec.commandLine()
+          .getOut()
+          .printf(
+              "Only internal senders may claim a subnet within %s.%n",
+              internal.stream().map(Network::toString).collect(Collectors.joining(", ")));
     }
     return ExitCode.DONE.code();
   }

@@ -48,8 +48,9 @@ public final class Explain extends ClusterCommand {
       names = "--client",
       paramLabel = "ADDRESS",
       description =
-          "Explain the answer for a client with this address or subnet, for GeoDNS and"
-              + " split-horizon rules. Default: a client that no rule matches.")
+          "Explain the answer for a client with this address or subnet, for GeoDNS,"
+              + " split-horizon rules and private zones. Default: a client that no rule matches"
+              + " and that gets all zones.")
   private String address = "";
 
   @Option(

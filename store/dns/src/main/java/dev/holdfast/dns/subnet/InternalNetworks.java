@@ -2,7 +2,9 @@ package dev.holdfast.dns.subnet;
 
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import java.util.List;
+import java.util.Optional;
 
 /// The networks that only their own senders may claim as a client subnet. Any sender can write any
 /// subnet into a query, and would otherwise get the variants that are meant for these networks.
@@ -29,6 +31,18 @@ public final class InternalNetworks {
       return true;
     }
     return !atStart.isEmpty() && covers(half(subnet, 0)) && covers(half(subnet, 1));
+  }
+
+  /// A subnet by which any sender can get the private addresses of a variant, although the default
+  /// rule has none.
+  ///
+  /// @param variant from 1
+  public Optional<Network> exposing(RecordSet set, int variant) {
+    return set.hasPrivateAddress() || !set.variant(variant).hasPrivateAddress()
+        ? Optional.empty()
+        : set.variants().get(variant - 1).clients().subnets().stream()
+            .filter(subnet -> !covers(subnet))
+            .findFirst();
   }
 
   private static Network half(Network whole, int bit) {

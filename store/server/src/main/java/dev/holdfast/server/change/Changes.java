@@ -7,6 +7,7 @@ import dev.holdfast.backend.BackendReports;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.subnet.GeoIpTable;
+import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Times;
@@ -79,6 +80,7 @@ public final class Changes {
   private final ResponseHeaders headers;
   private final SecondaryLimits limits;
   private final Supplier<GeoIpTable> places;
+  private final Supplier<InternalNetworks> internalNetworks;
   private final Consumer<String> refusedRules;
   private final DenialLog denials = new DenialLog(System::nanoTime);
   private final Executor answering =
@@ -91,12 +93,14 @@ public final class Changes {
       ResponseHeaders headers,
       SecondaryLimits limits,
       Supplier<GeoIpTable> places,
+      Supplier<InternalNetworks> internalNetworks,
       Consumer<String> refusedRules) {
     this.replica = replica;
     this.effects = new RequestedEffects(replica);
     this.headers = headers;
     this.limits = limits;
     this.places = places;
+    this.internalNetworks = internalNetworks;
     this.refusedRules = refusedRules;
   }
 
@@ -277,10 +281,6 @@ public final class Changes {
     return failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
   }
 
-  public SecondaryLimits limits() {
-    return limits;
-  }
-
   /// Submits `request`, and returns a supplier that waits for its outcome.
   public <O extends Outcome> Supplier<Accepted<O>> begin(Request request, Class<O> expected) {
     judge(request);
@@ -312,6 +312,7 @@ public final class Changes {
   public List<String> warnings(Command command, State after) {
     List<String> all = new ArrayList<>(limits.warnings(command, after));
     all.addAll(ProvinceWarnings.of(places.get(), () -> WrittenSet.of(command, after)));
+    all.addAll(ExposedVariants.warnings(internalNetworks.get(), WrittenSet.of(command, after)));
     all.addAll(IgnoredRecords.warnings(command, after));
     return all;
   }

@@ -22,6 +22,7 @@ import dev.holdfast.replica.membership.Member;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Identity;
 import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.journal.Journal;
@@ -62,6 +63,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
       JournalCopy journalCopy,
       PrivateZoneMonitor privateZones,
       RunningConfig config,
+      Supplier<DnsClients> clients,
       UpdateReports updates,
       Supplier<List<Secondary>> secondaries,
       Supplier<Map<String, Long>> dnsReplies,
@@ -124,6 +126,11 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
         || Permissions.mayRead(state, CallerInterceptor.name(), Area.store())) {
       node.privateZones().addTo(status);
       node.config().addTo(status);
+      node.clients()
+          .get()
+          .internalNetworks()
+          .networks()
+          .forEach(it -> status.addInternalNetworks(it.toString()));
       status.addAllSecondaryDifferences(SecondaryMessages.lasting(node.secondaries().get()));
     }
     replica

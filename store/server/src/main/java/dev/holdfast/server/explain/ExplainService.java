@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.WaitLimit;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
@@ -36,6 +37,7 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
   private final JournalPages journal;
   private final ResponseHeaders headers;
   private final Supplier<GeoIpTable> places;
+  private final Supplier<DnsClients> clients;
   private final Optional<DomainName> catalog;
   private final BooleanSupplier answersDns;
 
@@ -44,19 +46,21 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
       ResponseHeaders headers,
       JournalPages journal,
       Supplier<GeoIpTable> places,
+      Supplier<DnsClients> clients,
       Optional<DomainName> catalog,
       BooleanSupplier answersDns) {
     this.journal = journal;
     this.reads = reads;
     this.headers = headers;
     this.places = places;
+    this.clients = clients;
     this.catalog = catalog;
     this.answersDns = answersDns;
   }
 
   @Override
   public void explain(ExplainRequest request, StreamObserver<ExplainResponse> observer) {
-    Query query = Query.of(request, places.get());
+    Query query = Query.of(request, places.get(), clients.get());
     if (catalog.filter(query.name()::isWithin).isPresent()) {
       throw Field.of("name")
           .invalid(

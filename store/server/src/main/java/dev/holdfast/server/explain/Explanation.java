@@ -43,13 +43,14 @@ public final class Explanation {
 
   /// Explains the present answer.
   public ExplainResponse.Builder ofPresent() {
-    Route route = Route.of(state.zones(), query, this::isReadable);
+    Route route = Route.of(state.zones(), query.visible(state.zones()), query, this::isReadable);
     Set<String> nextSteps = new LinkedHashSet<>();
     ExplainResponse.Builder response =
         describe(
             route,
             nextSteps,
             (hop, findings) -> {
+              new HorizonFacts(state.zones(), query, hop, findings).add();
               new HealthFacts(state, query, hop, findings).add();
               new HoldFacts(state, caller, hop, findings).add();
               new EditFacts(state, hop, findings).add();
@@ -68,6 +69,10 @@ public final class Explanation {
     PastRecords records = new PastRecords(state, journal, time);
     Route route = PastRoute.of(records, query, this::isReadable);
     List<String> warnings = warnings(records.gaps());
+    if (route.hops().stream().anyMatch(it -> query.isHiddenFromClient(it.apex()))) {
+      warnings.add(
+          "The journal does not show which zones were private. This is the answer of a zone that is hidden from this client at present.");
+    }
     Set<DomainName> guessed = records.guessed();
     boolean isUnknown =
         route.hops().isEmpty()
@@ -150,6 +155,10 @@ public final class Explanation {
       case HIDDEN ->
           findings.fact(
               Kind.HIDDEN, "You lack the role reader for the records that answer for this name");
+      case PRIVATE ->
+          findings.fact(
+              Kind.PRIVATE,
+              "The name is in a private zone, and the client is outside its networks");
       case LOOP ->
           findings.trouble(
               Kind.LOOP, "The aliases form a loop, or a chain that is too long for resolvers");
@@ -181,6 +190,7 @@ public final class Explanation {
       return switch (stop.cause()) {
         case LOOP -> "CNAMEs that lead to no records";
         case OUTSIDE -> route.hops().isEmpty() ? "REFUSED: the name is in no zone" : alias;
+        case PRIVATE -> route.hops().isEmpty() ? "REFUSED: its zone is private" : alias;
         case HIDDEN -> route.hops().isEmpty() ? "records that you may not read" : alias;
       };
     }
@@ -229,7 +239,7 @@ public final class Explanation {
                   .formatted(it.name()));
     }
     return switch (route.stop().get().cause()) {
-      case HIDDEN -> Optional.empty();
+      case HIDDEN, PRIVATE -> Optional.empty();
       case LOOP -> Optional.of("Point one of these aliases at a name that has records.");
       case OUTSIDE ->
           Optional.of("Check the spelling of the name. 'holdfast zone list' shows the zones.")

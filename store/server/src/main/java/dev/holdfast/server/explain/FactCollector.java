@@ -14,6 +14,7 @@ final class FactCollector {
 
   /// The kinds of `ExplainedFact`, in the order in which they are shown.
   enum Kind {
+    PRIVATE,
     WILDCARD,
     CNAME,
     DNAME,

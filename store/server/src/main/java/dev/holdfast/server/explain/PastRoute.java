@@ -36,7 +36,8 @@ final class PastRoute {
     while (true) {
       read.add(next);
       readAround(records, next);
-      Route route = Route.of(zones(records), query, isReadable);
+      Zones zones = zones(records);
+      Route route = Route.of(zones, zones, query, isReadable);
       Optional<DomainName> unread =
           Stream.concat(
                   route.hops().stream().map(it -> it.visit().name()),

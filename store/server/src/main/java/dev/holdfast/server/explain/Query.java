@@ -10,22 +10,30 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.v1.ExplainRequest;
+import dev.holdfast.zone.Zones;
 import java.util.Optional;
 
 /// The DNS query to explain.
 ///
 /// @param type empty if the caller leaves it to the name's records
-/// @param client empty for a client that no rule matches
+/// @param client empty for a client that no rule matches, and that sees all zones
+/// @param settings the node's private zones and internal networks
 public record Query(
-    DomainName name, Optional<RecordType> type, Optional<Network> client, GeoIpTable places) {
+    DomainName name,
+    Optional<RecordType> type,
+    Optional<Network> client,
+    GeoIpTable places,
+    DnsClients settings) {
 
-  public static Query of(ExplainRequest request, GeoIpTable places) {
+  public static Query of(ExplainRequest request, GeoIpTable places, DnsClients settings) {
     return new Query(
         Names.read(Field.of("name"), request.getName()),
         given(request.getType()).map(Query::readType),
         given(request.getClient()).map(Query::readClient),
-        places);
+        places,
+        settings);
   }
 
   private static Optional<String> given(String text) {
@@ -47,6 +55,15 @@ public record Query(
               .formatted(TypeText.print(type)));
     }
     return type;
+  }
+
+  /// The zones as the client gets them.
+  Zones visible(Zones store) {
+    return client.map(it -> settings.privateZones().visibleTo(it.base(), store)).orElse(store);
+  }
+
+  boolean isHiddenFromClient(DomainName apex) {
+    return client.filter(it -> settings.privateZones().hides(apex, it.base())).isPresent();
   }
 
   /// The number of the variant of `set` that the client gets; 0 is the default rule.

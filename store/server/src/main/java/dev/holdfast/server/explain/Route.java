@@ -89,20 +89,25 @@ final class Route {
   record Stop(DomainName name, Cause cause, Leg leg) {
     enum Cause {
       OUTSIDE,
+      /// The name is only in a private zone that the client does not get.
+      PRIVATE,
       HIDDEN,
       LOOP
     }
   }
 
   private final Zones zones;
+  private final Zones visible;
   private final Query query;
   private final RecordType type;
   private final Predicate<DomainName> isReadable;
   private final List<Hop> hops = new ArrayList<>();
   private Optional<Stop> stop = Optional.empty();
 
-  private Route(Zones zones, Query query, RecordType type, Predicate<DomainName> isReadable) {
+  private Route(
+      Zones zones, Zones visible, Query query, RecordType type, Predicate<DomainName> isReadable) {
     this.zones = zones;
+    this.visible = visible;
     this.query = query;
     this.type = type;
     this.isReadable = isReadable;
@@ -111,26 +116,30 @@ final class Route {
 
   /// A query without a type is for A if the name has such records or none at all, otherwise for
   /// AAAA, and otherwise for its first type.
-  static Route of(Zones zones, Query query, Predicate<DomainName> isReadable) {
-    Route route = new Route(zones, query, query.type().orElse(RecordType.A), isReadable);
+  ///
+  /// @param visible what the client gets of `zones`
+  static Route of(Zones zones, Zones visible, Query query, Predicate<DomainName> isReadable) {
+    Route route = new Route(zones, visible, query, query.type().orElse(RecordType.A), isReadable);
     List<RecordType> types = route.types();
     if (query.type().isPresent() || types.isEmpty() || types.contains(RecordType.A)) {
       return route;
     }
     return new Route(
         zones,
+        visible,
         query,
         types.contains(RecordType.AAAA) ? RecordType.AAAA : types.getFirst(),
         isReadable);
   }
 
   private void follow(DomainName name, Leg leg) {
-    Optional<LookupPath> path = LookupPath.of(zones, name, type, query::choose);
+    Optional<LookupPath> path =
+        LookupPath.of(leg == Leg.ALIAS ? zones : visible, name, type, query::choose);
     if (path.isEmpty()) {
-      stop = Optional.of(new Stop(name, Stop.Cause.OUTSIDE, leg));
+      stop = Optional.of(new Stop(name, withoutZone(name), leg));
       return;
     }
-    Zone zone = path.get().zone();
+    Zone zone = zones.find(path.get().zone().name()).orElseThrow();
     for (LookupPath.Visit visit : path.get().visits()) {
       NameState owner = zone.at(zones.nameIn(zone.name(), visit.owner()));
       stop = obstacle(visit.name(), owner).map(cause -> new Stop(visit.name(), cause, leg));
@@ -142,6 +151,13 @@ final class Route {
     Hop last = hops.getLast();
     last.visit().target().ifPresent(it -> follow(it, leg == Leg.ALIAS ? leg : Leg.RESOLVER));
     last.alias().ifPresent(it -> follow(it.target(), Leg.ALIAS));
+  }
+
+  private Stop.Cause withoutZone(DomainName name) {
+    if (zones.enclosing(name).isEmpty()) {
+      return Stop.Cause.OUTSIDE;
+    }
+    return isReadable.test(name) ? Stop.Cause.PRIVATE : Stop.Cause.HIDDEN;
   }
 
   private Optional<Stop.Cause> obstacle(DomainName name, NameState owner) {

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The concerns about the nodes' private zones.
+/// The concerns about the nodes' private zones and internal networks.
 final class PrivateZoneConcerns {
   private PrivateZoneConcerns() {}
 
@@ -21,6 +21,7 @@ final class PrivateZoneConcerns {
     Set<String> privateSomewhere =
         nodes.stream().flatMap(it -> it.getPrivateZonesList().stream()).collect(Collectors.toSet());
     for (StatusResponse node : nodes) {
+      addMissingNetworks(node, nodes, concerns);
       for (String warning : node.getPrivateZoneWarningsList()) {
         concerns
             .add(
@@ -29,7 +30,7 @@ final class PrivateZoneConcerns {
                 "The private zones of %s do not match the store's zones"
                     .formatted(node.getNodeId()))
             .setCause(warning)
-            .setNextStep("See 'Warnings' in docs/tasks/private-zones.md.");
+            .setNextStep("See 'Warnings' in docs/tasks/split-horizon.md.");
       }
       SortedSet<String> exposed = new TreeSet<>(privateSomewhere);
       node.getPrivateZonesList().forEach(exposed::remove);
@@ -41,8 +42,25 @@ final class PrivateZoneConcerns {
                 "Private zones are public at " + node.getNodeId())
             .setCause("Only other nodes restrict these zones: " + Concerns.few(exposed))
             .setNextStep(
-                "List the same zones in dns.private_zones on all nodes, and restart the changed nodes.");
+                "List the same zones in dns.private_zones on all nodes, and reload the changed nodes.");
       }
+    }
+  }
+
+  private static void addMissingNetworks(
+      StatusResponse node, List<StatusResponse> nodes, Concerns concerns) {
+    SortedSet<String> missing = new TreeSet<>();
+    nodes.forEach(it -> missing.addAll(it.getInternalNetworksList()));
+    node.getInternalNetworksList().forEach(missing::remove);
+    if (!missing.isEmpty()) {
+      concerns
+          .add(
+              ConcernKind.CONCERN_KIND_NODE,
+              Severity.SEVERITY_WARNING,
+              "Internal networks are missing at " + node.getNodeId())
+          .setCause("Only other nodes keep outside senders from claiming " + Concerns.few(missing))
+          .setNextStep(
+              "List the same networks in dns.internal_networks on all nodes, and reload the changed nodes.");
     }
   }
 }

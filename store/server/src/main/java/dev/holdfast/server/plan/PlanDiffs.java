@@ -8,7 +8,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.change.SecondaryLimits;
+import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
@@ -33,16 +33,16 @@ final class PlanDiffs {
 
   private final Reads reads;
   private final ResponseHeaders headers;
-  private final SecondaryLimits limits;
+  private final Changes changes;
 
   /// The last diff with several pages, so that further pages need no new trial of the whole plan.
   /// The reference is soft, because the diff holds a whole state.
   private volatile SoftReference<PlanDiff> last = new SoftReference<>(null);
 
-  PlanDiffs(Reads reads, ResponseHeaders headers, SecondaryLimits limits) {
+  PlanDiffs(Reads reads, ResponseHeaders headers, Changes changes) {
     this.reads = reads;
     this.headers = headers;
-    this.limits = limits;
+    this.changes = changes;
   }
 
   StreamObserver<PreviewPlanRequest> preview(StreamObserver<DiffPlanResponse> observer) {
@@ -70,7 +70,7 @@ final class PlanDiffs {
     }
     List<String> warnings = new ArrayList<>();
     if (after.isEmpty()) {
-      warnings.addAll(limits.warnings(command, moment.state()));
+      warnings.addAll(changes.warnings(command, moment.state()));
       warnings.addAll(judged.wildcardWarnings(Set.of()));
     }
     DiffPlanResponse.Builder response =

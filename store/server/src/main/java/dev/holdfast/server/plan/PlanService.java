@@ -84,7 +84,7 @@ public final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
     this.enactors = enactors;
     this.changes = changes;
     this.reads = new PlanReads(states, headers, waiting);
-    this.diffs = new PlanDiffs(states, headers, changes.limits());
+    this.diffs = new PlanDiffs(states, headers, changes);
     this.previews = new ActionPreviews(changes, states, headers);
     this.watches = watches;
   }

@@ -158,6 +158,7 @@ public final class Services {
             headers,
             new SecondaryLimits(node.secondaries()),
             node.places(),
+            () -> node.clients().get().internalNetworks(),
             node.refusedRules());
     Reads reads = new Reads(replica, node.peers(), node.changes());
     WatchStarter watches =
@@ -198,7 +199,13 @@ public final class Services {
             new ConditionService(reads, headers, node.refresher()),
             new TrafficService(node.traffic(), node.replica(), node.members(), node.peers()),
             new ExplainService(
-                reads, headers, journal, node.places(), node.catalog(), node.answersDns()),
+                reads,
+                headers,
+                journal,
+                node.places(),
+                node.clients(),
+                node.catalog(),
+                node.answersDns()),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),
             new SourceService(changes, reads, headers, node.waiting()),
@@ -228,6 +235,7 @@ public final class Services {
         node.journalCopy(),
         node.privateZones(),
         node.config(),
+        node.clients(),
         node.updates(),
         node.secondaries(),
         node.dnsReplies(),

@@ -29,6 +29,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.explain.Explanation;
 import dev.holdfast.server.translation.cluster.AuditMessages;
 import dev.holdfast.testing.TestTimeouts;
@@ -666,7 +667,8 @@ class JournalTest {
     var query =
         dev.holdfast.server.explain.Query.of(
             ExplainRequest.newBuilder().setName(label + ".example.").setType("A").build(),
-            GeoIpTable.none());
+            GeoIpTable.none(),
+            DnsClients.UNRESTRICTED);
     return new Explanation(state, "ada", query)
         .ofPast(new JournalReader(journal, () -> others), time)
         .build();

@@ -29,4 +29,18 @@ class PrivateZoneConcernsTest {
         .containsExactly(
             "Private zones are public at n2. Only other nodes restrict these zones: corp.");
   }
+
+  @Test
+  void reportsTheNodeThatLacksAnInternalNetwork() {
+    Concerns concerns = new Concerns();
+    StatusResponse complete = node("n1").toBuilder().addInternalNetworks("10.0.0.0/8").build();
+
+    PrivateZoneConcerns.add(
+        new MemberReports(new TreeMap<>()).with(complete).with(node("n2")), concerns);
+
+    assertThat(concerns.listed())
+        .extracting(it -> it.getTitle() + ". " + it.getCause())
+        .containsExactly(
+            "Internal networks are missing at n2. Only other nodes keep outside senders from claiming 10.0.0.0/8");
+  }
 }
