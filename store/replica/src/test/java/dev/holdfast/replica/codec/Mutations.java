@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
@@ -164,9 +165,13 @@ final class Mutations {
     RecordComponent[] components = record.getClass().getRecordComponents();
     List<Mutant> mutants = new ArrayList<>();
     for (int i = 0; i < components.length; i++) {
-      for (Mutant mutant :
-          of(path + "." + components[i].getName(), component(record, components[i]))) {
+      RecordComponent part = components[i];
+      for (Mutant mutant : of(path + "." + part.getName(), component(record, part))) {
         with(record, components, i, mutant.value())
+            // A constructor may take the change back, as that of a checkout does with a branch that
+            // has no commit.
+            .filter(changed ->
+                !Objects.equals(component((Record) changed, part), component(record, part)))
             .ifPresent(changed -> mutants.add(new Mutant(mutant.path(), changed)));
       }
     }
