@@ -50,6 +50,9 @@ final class RulesInReach {
           Rule.STALE_FILES,
           Rule.NO_SUCH_SOURCE,
           Rule.OTHER_SOURCE,
+          // So is what belongs together in a plan, in AtomicPlans.tla and NameOrder.tla.
+          Rule.ATOMIC_PLAN,
+          Rule.NAME_ORDER,
           // So are rollouts, in RollOut.tla.
           Rule.NO_SUCH_ROLLOUT,
           Rule.STALE_VERDICT,
