@@ -31,6 +31,7 @@ import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -93,6 +94,33 @@ class EnactorTest {
                   .getVerdictsList())
           .extracting(Verdict::getName)
           .contains(zone.endpoint("top"));
+    }
+  }
+
+  @Test
+  void writesTheApexInTheLastSlice() throws Exception {
+    List<PlannedEndpoint> names = new ArrayList<>();
+    for (String label : List.of("a", "b", "c")) {
+      PlannedEndpoint.Builder name = PlannedEndpoint.newBuilder().setName(zone.endpoint(label));
+      name.addRecordSetsBuilder().setType("A").addValues("192.0.2.1");
+      names.add(name.build());
+    }
+    PlannedEndpoint.Builder apex = PlannedEndpoint.newBuilder().setName(zone.name());
+    apex.addRecordSetsBuilder().setType("NS").addValues("ns2.test.");
+    names.add(apex.build());
+    long generation = client.plans().submit("a test", () -> names).getGeneration();
+
+    try (RunningEnactor enactor = RunningEnactor.start(SLICES_OF_3, StepHook.FREE)) {
+      await().until(() -> enactor.isDone(generation));
+
+      assertThat(
+              enactor
+                  .steps(EnactorStep.Wrote.class, generation)
+                  .getLast()
+                  .response()
+                  .getVerdictsList())
+          .extracting(Verdict::getName)
+          .containsExactly(zone.name());
     }
   }
 
