@@ -24,7 +24,8 @@ CONSTANTS
 
 ASSUME Disturbances \subseteq
     { "side branch", "merge", "force push", "checkout", "edit", "unreadable",
-      "job", "plain job", "pause", "wait", "accept", "set branch" }
+      "job", "plain job", "pause", "wait", "accept", "set branch",
+      "shallow clones", "wrong clock" }
 
 VARIABLES
     repo,       \* the commits, and the tips of the branches; see Init
@@ -54,6 +55,13 @@ Made         == DOMAIN repo.ancestors
 Ancestors(c) == IF c = 0 THEN {} ELSE repo.ancestors[c]
 History(c)   == IF c = 0 THEN {} ELSE Ancestors(c) \cup {c}
 
+(* The time in a commit. A wrong clock dates the side branch too late.     *)
+Time(c) ==
+    IF "wrong clock" \in Disturbances /\ c \in History(repo.idea) \ History(repo.main)
+    THEN c + Commits ELSE c
+
+AreShallow == "shallow clones" \in Disturbances
+
 (* The files of a version are "clean", "edited" or "unreadable". The last  *)
 (* means that the planner can read the files, but not their repository.    *)
 Clean(c)  == [commit |-> c, files |-> "clean"]
@@ -68,7 +76,8 @@ CheckedOut(c) ==
 
 (* A clone that lacks the other commit cannot tell that it is behind.      *)
 Ancestry(tree, other) ==
-    IF other \in History(tree.version.commit) THEN "after"
+    IF AreShallow /\ other # tree.version.commit THEN "unknown"
+    ELSE IF other \in History(tree.version.commit) THEN "after"
     ELSE IF tree.version.commit \in Ancestors(other) /\ other \in History(tree.remote) THEN "before"
     ELSE "apart"
 
@@ -108,10 +117,20 @@ Reported(o)     == IF CopyOf(o).version = o.version THEN CopyOf(o) ELSE NoCopy
 IsOutvoted(o)   == Reported(o).standing = "outvoted"
 Contested(o)    == IF Reported(o).isOld THEN "outvoted" ELSE "contested"
 
+(* A shallow clone leaves the order to the times. Unless the commit is a   *)
+(* head, it may be one of those that people have gone back over.           *)
+IsLaterByTime(o, other) ==
+    /\ Time(o.commit) > Time(other)
+    /\ \/ RejectedTimeCounts => Time(o.commit) > source.rejectedUntil
+       \/ \E z \in AllZones : head[z].version.commit = o.commit
+
 ByHistory(o) ==
     IF o.commit \in source.lineages[head[o.zone].version.commit] THEN "behind"
     ELSE IF IsRejected(o) THEN "diverged"
-    ELSE CASE o.toHead = "after" -> "newer" [] o.toHead = "before" -> "behind" [] OTHER -> "diverged"
+    ELSE CASE o.toHead = "after"   -> "newer"
+           [] o.toHead = "before"  -> "behind"
+           [] o.toHead = "apart"   -> "diverged"
+           [] o.toHead = "unknown" -> IF IsLaterByTime(o, head[o.zone].version.commit) THEN "newer" ELSE "behind"
 
 ByDigest(o) ==
     IF o.version \in head[o.zone].former THEN "behind"
@@ -138,15 +157,16 @@ IsOutdated(o) ==
 
 IsCleanOnBranch(o) == o.version.files = "clean" /\ o.branch = source.branch
 IsCandidate(o)     == IsCleanOnBranch(o) /\ ~IsRejected(o) /\ ~IsOutdated(o)
+IsAfterLast(o)     == o.toLast = "after" \/ (o.toLast = "unknown" /\ IsLaterByTime(o, source.last))
 
 (* The comparison is with the branch's last commit, and not with the head. *)
 (* So no side branch that has become the head can lock the branch out.     *)
 (* Without a last commit, the times of the commits decide.                 *)
 PassesByBranch(o) ==
     /\ BranchPasses /\ IsCandidate(o) /\ o.toHead # "before"
-    /\ CASE source.last = 0        -> o.commit > head[o.zone].version.commit
+    /\ CASE source.last = 0        -> Time(o.commit) > Time(head[o.zone].version.commit)
          [] source.last = o.commit -> LastReachesAllZones /\ head[o.zone].isBeforeLast /\ ~IsEditOfHead(o)
-         [] OTHER                  -> o.toLast = "after"
+         [] OTHER                  -> IsAfterLast(o)
 
 NeedsAgreement(o) == OthersMustAgree /\ o.sender # Job /\ ~IsCleanOnBranch(o)
 
@@ -197,8 +217,8 @@ BecomesLast(o, standing) ==
     /\ IF standing = "chosen" THEN GoingBackResetsLast
        ELSE /\ standing \in {"newer", "at head"} /\ IsCandidate(o)
             /\ IF source.last = 0
-               THEN \A z \in AllZones \ {o.zone} : head[z].version.commit <= o.commit
-               ELSE LastOnlyAdvances => o.toLast = "after" \/ source.last \in source.rejected
+               THEN \A z \in AllZones \ {o.zone} : Time(head[z].version.commit) <= Time(o.commit)
+               ELSE LastOnlyAdvances => IsAfterLast(o) \/ source.last \in source.rejected
 
 LastAfter(o, standing) == IF BecomesLast(o, standing) THEN o.commit ELSE source.last
 
@@ -222,7 +242,8 @@ SourceAfter(o, standing) ==
             !.lineages = [c \in 1..Commits |->
                              IF c = o.commit THEN lineage ELSE IF c \in heads THEN @[c] ELSE {}],
             !.rejected = (@ \cup IF standing = "chosen" THEN history ELSE {})
-                             \ (lineage \cup {o.commit})]
+                             \ (lineage \cup {o.commit}),
+            !.rejectedUntil = IF AreShallow /\ standing = "chosen" /\ Time(old) > @ THEN Time(old) ELSE @]
 
 (* A commit is outdated once a later commit of main has been live, or once *)
 (* a zone has left it while main does not contain it.                      *)
@@ -287,15 +308,19 @@ RepeatPlainJob(c, z) ==
     /\ GoLive(z, Clean(c))
     /\ UNCHANGED <<repo, clone, storeVars>>
 
-(* The last commit of a new branch is that of a clean head on it, unless   *)
-(* another head has a later commit.                                        *)
+(* A former production branch continues from its last commit. That of a    *)
+(* new one is the commit of a clean head on it, unless another head has a  *)
+(* later commit.                                                           *)
 ChangeBranch(branch) ==
-    LET newest == {z \in AllZones : \A it \in AllZones : head[it].version.commit <= head[z].version.commit}
-        on     == {z \in newest : head[z].branch = branch /\ head[z].version.files = "clean"}
-        last   == IF on = {} THEN 0 ELSE head[CHOOSE z \in on : TRUE].version.commit
-    IN  /\ source' = [source EXCEPT !.branch = branch, !.last = last]
+    LET TimeIn(z) == Time(head[z].version.commit)
+        newest    == {z \in AllZones : \A it \in AllZones : TimeIn(it) <= TimeIn(z)}
+        on        == {z \in newest : head[z].branch = branch /\ head[z].version.files = "clean"}
+        first     == IF on = {} THEN 0 ELSE head[CHOOSE z \in on : TRUE].version.commit
+        resumes   == FormerBranchResumes /\ source.formerLast # 0
+    IN  /\ source' = [source EXCEPT !.branch = branch, !.formerLast = source.last,
+                                    !.last = IF resumes THEN source.formerLast ELSE first]
         /\ head' = [z \in AllZones |->
-              [head[z] EXCEPT !.isBeforeLast = HasHead(z) /\ head[z].version.commit < last]]
+              [head[z] EXCEPT !.isBeforeLast = ~resumes /\ HasHead(z) /\ head[z].version.commit < first]]
 
 (* A planner reports after its silence, or names another branch.           *)
 ReportPlanner(p) ==
@@ -336,7 +361,8 @@ NextCommit == Len(repo.ancestors) + 1
 CommitOnMain(ancestors) ==
     /\ NextCommit <= Commits
     /\ repo' = [repo EXCEPT !.ancestors = Append(@, ancestors), !.main = NextCommit]
-    /\ past' = [past EXCEPT !.tips = @ \cup {NextCommit}, !.isOverridden = FALSE]
+    /\ past' = [past EXCEPT !.tips = @ \cup {NextCommit}, !.isOverridden = FALSE,
+                            !.haveMoved = @ /\ \E p \in Planners : {clone[p].local, named[p]} # {"main"}]
     /\ UNCHANGED <<clone, storeVars, live>>
 
 MoveMain(c) ==
@@ -372,7 +398,9 @@ ForcePush(c) ==
 
 Replace(p, tree, act) ==
     /\ tree # clone[p] /\ clone' = [clone EXCEPT ![p] = tree]
-    /\ past' = [past EXCEPT !.manual = @ \cup {<<p, it>> : it \in act}]
+    /\ LET manual == past.manual \cup {<<p, it>> : it \in act}
+           moves  == "clean" \in act /\ \A q \in Planners : q \notin Strict /\ <<q, "clean">> \in manual
+       IN  past' = [past EXCEPT !.manual = manual, !.haveMoved = @ \/ moves]
     /\ UNCHANGED <<repo, storeVars, live>>
 
 (* A clone gets the tip of main, with clean files.                         *)
@@ -396,10 +424,12 @@ LoseRepository(p) ==
 Init ==
     /\ repo = [ancestors |-> <<{}>>, main |-> 1, idea |-> 0]
     /\ clone = [p \in Planners |-> Pulled]
-    /\ source = [branch   |-> "main",
-                 last     |-> 1,   \* the last clean commit that was accepted from the branch
-                 lineages |-> [c \in 1..Commits |-> {}],  \* the known ancestors of each head
-                 rejected |-> {}]  \* the commits that people went back from
+    /\ source = [branch        |-> "main",
+                 last          |-> 1,   \* the last clean commit that was accepted from the branch
+                 formerLast    |-> 0,   \* that of the other branch
+                 lineages      |-> [c \in 1..Commits |-> {}],  \* the known ancestors of each head
+                 rejected      |-> {},  \* the commits that people went back from
+                 rejectedUntil |-> 0]   \* their latest time, which only shallow clones need
     /\ live = [z \in AllZones |-> IF z \in Zones THEN Clean(1) ELSE NoVersion]
     /\ head = [z \in AllZones |-> HeadOf(live[z], IF z \in Zones THEN "main" ELSE "", {})]
     /\ copies = [z \in AllZones |-> [p \in Planners |-> IF z \in Zones THEN AtHead(Clean(1)) ELSE NoCopy]]
@@ -407,6 +437,7 @@ Init ==
     /\ past = [tips         |-> {1},    \* the commits that have been the tip of main
                outdated     |-> {},     \* see GoLive
                manual       |-> {},     \* who had a checkout ("clean") or an edit ("edited")
+               haveMoved    |-> FALSE,  \* whether all had a checkout, and main no commit after their return
                isOverridden |-> FALSE]  \* whether other files went live after main's last commit
 
 Next ==
@@ -466,7 +497,7 @@ NewCommitGoesLive ==
         clone[p] = Pulled /\ live[z] # Clean(repo.main) =>
             \/ MayMove(Standing(OfferOf(p, z)))
             \/ past.isOverridden
-            \/ \A q \in Planners : q \notin Strict /\ <<q, "clean">> \in past.manual
+            \/ past.haveMoved
             \/ \E it \in AllZones : (History(live[it].commit) \cap past.tips) \ History(repo.main) # {}
 
 (* A version that running planners have contested for two minutes must not *)

@@ -22,6 +22,7 @@ ASSUME Without \subseteq
       "before last is outdated", "rejected everywhere", "plain job asks",
       "strict offers branch", "strict never goes back", "branch needs all",
       "silent planner keeps branch", "unreadable is refused",
+      "former branch resumes", "rejected time counts",
       "give-back is no return", "undone is no return" }
 
 \* The store accepts only the head or a newer version.
@@ -166,6 +167,12 @@ BranchNeedsAll == "branch needs all" \notin Without
 
 \* A silent planner that has named the source's branch prevents that change.
 SilentPlannerKeepsBranch == "silent planner keeps branch" \notin Without
+
+\* A branch that is the source's branch again continues from its last commit.
+FormerBranchResumes == "former branch resumes" \notin Without
+
+\* A shallow clone's commit must be later than all that people went back from.
+RejectedTimeCounts == "rejected time counts" \notin Without
 
 \* Files whose repository cannot be read pass in no zone.
 UnreadableIsRefused == "unreadable is refused" \notin Without

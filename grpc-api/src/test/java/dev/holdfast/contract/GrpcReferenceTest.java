@@ -46,7 +46,7 @@ class GrpcReferenceTest {
       [`Refusal`](#refusal) explains each rule.
 
       The page is generated from the comments in `grpc-api/src/main/protobuf`. To change it, edit those comments and run
-      `./mvnw -pl grpc-api test -Dtest=GrpcReferenceTest -Dgolden.rewrite=true`.
+      `./mvnw -pl grpc-api -am test -Dtest=GrpcReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.rewrite=true`.
       """;
 
   private final StringBuilder page = new StringBuilder(INTRODUCTION);

@@ -272,8 +272,8 @@ final class SourceBugs {
                 BACK,
                 edit(
                     ORDER,
-                    ".isAfter(ofHead.commit().orElseThrow().time())",
-                    ".getEpochSecond() > 0"))
+                    "source.isLaterByTime(own.commit().get(), ofHead.commit().orElseThrow())",
+                    "ofHead.isOrdered()"))
             .from(145),
         Mutation.of(
                 "a lower number is newer",

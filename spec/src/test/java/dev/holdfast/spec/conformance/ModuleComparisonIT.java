@@ -89,6 +89,8 @@ class ModuleComparisonIT {
     "Branches_zones,            PushAside RunJob",
     "Branches_forced,           ForcePush RunJob",
     "Branches_outvoted,         Edit Wait",
+    "Branches_wrong_clock,      PushAside ReportPlanner",
+    "Branches_shallow,          ForcePush AcceptVersions",
     "Branches_merged,           Merge CheckOut",
     "Branches_limit_far_behind, RunJob",
     "Branches_long,             Merge ForcePush AcceptVersions"

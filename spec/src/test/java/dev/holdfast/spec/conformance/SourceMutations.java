@@ -11,6 +11,7 @@ final class SourceMutations {
   private static final String ORDER = "protocol/sources/VersionOrder.java";
   private static final String BRANCH = "protocol/sources/BranchOrder.java";
   private static final String NAMING = "protocol/sources/SourceBranches.java";
+  private static final String SOURCE = "source/Source.java";
   private static final String MOVES = "protocol/sources/HeadMoves.java";
   private static final String LIVENESS = "protocol/sources/HeadLiveness.java";
   private static final String RETIREMENT = "protocol/sources/RetirementTransitions.java";
@@ -290,6 +291,16 @@ final class SourceMutations {
             "an unreadable repository taken for none",
             "LoseRepository",
             edit(ORDER, "&& !branch.hidesItsCommit()", "")),
+        Mutation.in(
+            "Branches_wrong_clock",
+            "the last commit of a former branch forgotten",
+            "ReportPlanner",
+            edit(SOURCE, "Optional.of(resumed)", "Optional.of(Branch.named(resumed.name()))")),
+        Mutation.in(
+            "Branches_shallow",
+            "the time of a dropped head forgotten",
+            "OfferVersions",
+            edit(SOURCE, "rejectedUntil.map(commit.time()::isAfter).orElse(true)", "true")),
         Mutation.in(
             "Branches_naming",
             "the branch changed by one planner",

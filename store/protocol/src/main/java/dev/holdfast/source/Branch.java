@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 ///
 /// @param last the last clean commit that the store has accepted from the branch
 /// @param acceptedAt the revision at which `last` was first accepted. It is 0 if people have gone
-///   back to that commit, because each zone then has to go back by itself
+///   back to that commit or to its branch, because each zone then has to go back by itself
 public record Branch(String name, Optional<Commit> last, long acceptedAt) {
 
   public static final int NAME_CHARACTERS = 100;

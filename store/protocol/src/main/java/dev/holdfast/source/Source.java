@@ -3,6 +3,7 @@ package dev.holdfast.source;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,10 @@ import java.util.stream.Stream;
 /// @param rejected what people have gone back from. Such a commit descends from the head, and would
 ///   otherwise count as newer
 /// @param branch absent until planners, a job or an operator have named the production branch
+/// @param formerBranches the earlier production branches, the newest first. A branch that becomes
+///   the production branch again continues from its last commit
+/// @param rejectedUntil the latest commit time of a head that people have gone back from. A shallow
+///   clone lists no ancestors, so `rejected` may lack the commits before that head
 public record Source(
     String name,
     String founder,
@@ -28,10 +33,14 @@ public record Source(
     List<DomainName> retired,
     List<Lineage> lineages,
     List<String> rejected,
-    @Since(Feature.BRANCHES) Optional<Branch> branch) {
+    @Since(Feature.BRANCHES) Optional<Branch> branch,
+    @Since(Feature.BRANCHES) List<Branch> formerBranches,
+    @Since(Feature.BRANCHES) Optional<Instant> rejectedUntil) {
 
   /// The length of the lists of commits and names.
   public static final int REMEMBERED = 1_000;
+
+  private static final int FORMER_BRANCHES = 20;
 
   public static final int NAME_CHARACTERS = 64;
 
@@ -40,7 +49,16 @@ public record Source(
   public record Lineage(String key, List<String> ancestors) {}
 
   public static Source begun(String name, String founder, FilesSample files) {
-    return new Source(name, founder, files, List.of(), List.of(), List.of(), Optional.empty());
+    return new Source(
+        name,
+        founder,
+        files,
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   public static boolean isName(String text) {
@@ -97,11 +115,46 @@ public record Source(
         retired,
         all,
         rejected.stream().filter(key -> !kept.contains(key)).toList(),
-        branch);
+        branch,
+        formerBranches,
+        rejectedUntil);
   }
 
   public Source rejecting(List<String> keys) {
-    return new Source(name, founder, files, retired, lineages, joined(keys, rejected), branch);
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        lineages,
+        joined(keys, rejected),
+        branch,
+        formerBranches,
+        rejectedUntil);
+  }
+
+  /// People go back from `head` at the time `now`. A wrong clock may have dated that commit in the
+  /// future, which must not keep out the commits that follow.
+  public Source rejectingUntil(Commit head, Instant now) {
+    Instant made = head.time().isAfter(now) ? now : head.time();
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        lineages,
+        rejected,
+        branch,
+        formerBranches,
+        rejectedUntil.filter(made::isBefore).or(() -> Optional.of(made)));
+  }
+
+  /// Orders two commits whose ancestry a shallow clone cannot show. Unless `commit` is a head, it
+  /// may be one of the commits that people have gone back over.
+  public boolean isLaterByTime(Commit commit, Commit other) {
+    return commit.time().isAfter(other.time())
+        && (rejectedUntil.map(commit.time()::isAfter).orElse(true)
+            || lineages.stream().anyMatch(it -> it.key().equals(commit.key())));
   }
 
   public Source keepingLineages(Set<String> keys) {
@@ -112,15 +165,60 @@ public record Source(
         retired,
         lineages.stream().filter(it -> keys.contains(it.key())).toList(),
         rejected,
-        branch);
+        branch,
+        formerBranches,
+        rejectedUntil);
   }
 
   public Source retiring(List<DomainName> names) {
-    return new Source(name, founder, files, joined(names, retired), lineages, rejected, branch);
+    return new Source(
+        name,
+        founder,
+        files,
+        joined(names, retired),
+        lineages,
+        rejected,
+        branch,
+        formerBranches,
+        rejectedUntil);
   }
 
   public Source with(Branch changed) {
-    return new Source(name, founder, files, retired, lineages, rejected, Optional.of(changed));
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        lineages,
+        rejected,
+        Optional.of(changed),
+        formerBranches,
+        rejectedUntil);
+  }
+
+  /// Makes another branch the production branch.
+  public Source switchedTo(String next) {
+    Branch resumed =
+        formerBranches.stream()
+            .filter(it -> it.name().equals(next))
+            .findFirst()
+            .orElse(Branch.named(next));
+    Stream<Branch> left = branch.flatMap(it -> it.last().map(last -> it.at(last, 0))).stream();
+    List<Branch> former =
+        Stream.concat(left, formerBranches.stream())
+            .filter(it -> !it.name().equals(next))
+            .limit(FORMER_BRANCHES)
+            .toList();
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        lineages,
+        rejected,
+        Optional.of(resumed),
+        former,
+        rejectedUntil);
   }
 
   private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -13,11 +13,13 @@ import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.Offer;
+import dev.holdfast.source.Version;
 import java.util.List;
 import java.util.Optional;
 
 /// The part of [FormatStory] about production branches. It leaves a source with a branch and its
-/// last commit, a planner with a fetched commit, and a placeholder with a contested copy.
+/// last commit, a former branch, a rejected commit, a planner with a fetched commit, and a
+/// placeholder with a contested copy.
 final class BranchesStory {
 
   private static final DomainName ZONE = DomainName.of("branches.example.");
@@ -54,6 +56,12 @@ final class BranchesStory {
     assertThat(refusedZones("", ZONE, 2, "idea", Checkout.Ancestry.AFTER)).isZero();
     // The squash merge does not contain the head.
     assertThat(refusedZones(PLANNER, ZONE, 3, "main", Checkout.Ancestry.APART)).isZero();
+
+    Version first = new Version(1, Checkout.of(commit(1)).on("main"), false);
+    submit(new Command.AcceptVersions(SOURCE, List.of(new Command.ZoneVersion(ZONE, first))));
+    assertThat(refusedZones(PLANNER, ZONE, 1, "main", Checkout.Ancestry.BEFORE)).isZero();
+    submit(new Command.SetSourceBranch(SOURCE, "release"));
+    assertThat(refusedZones("", ZONE, 5, "release", Checkout.Ancestry.AFTER)).isZero();
   }
 
   private void report(String planner, PlannerStatus.Clone clone) {

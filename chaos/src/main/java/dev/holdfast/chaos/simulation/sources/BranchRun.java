@@ -177,10 +177,7 @@ final class BranchRun {
               some(sideBranches.reversed().stream().limit(2).toList())
                   .filter(_ -> random.happens(0.75))
                   .orElseGet(this::recent);
-          // After a change of the production branch, only commit times order its first commit.
-          boolean namesBranch =
-              random.happens(0.8) && repository.team.order() != Team.Order.GIT_WITH_WRONG_CLOCKS;
-          machine.checkOut(files, namesBranch ? files.branch : "");
+          machine.checkOut(files, random.happens(0.8) ? files.branch : "");
           mayStep(machine);
         });
   }

@@ -7,6 +7,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.Source;
@@ -14,6 +15,7 @@ import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Version;
 import dev.holdfast.source.VersionComparison;
 import dev.holdfast.spec.conformance.Counterpart;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -141,6 +143,8 @@ final class BranchesMachine implements Counterpart<BranchesMachine.World> {
   private final List<String> firstZones;
   private final Map<String, DomainName> zones = new TreeMap<>();
   private final boolean sendsAncestors;
+  private final boolean areShallow;
+  private final boolean hasWrongClock;
 
   /// By the number of a commit.
   private final List<Checkout> checkouts = new ArrayList<>(List.of(Checkout.NONE));
@@ -152,6 +156,9 @@ final class BranchesMachine implements Counterpart<BranchesMachine.World> {
     this.strict = Sender.members(constants.get("Strict"), String.class);
     this.firstZones = Sender.members(constants.get("Zones"), String.class);
     this.sendsAncestors = (Boolean) constants.get("SendsAncestors");
+    List<String> disturbances = Sender.members(constants.get("Disturbances"), String.class);
+    this.areShallow = disturbances.contains("shallow clones");
+    this.hasWrongClock = disturbances.contains("wrong clock");
     for (String constant : List.of("Zones", "NewZones")) {
       Sender.members(constants.get(constant), String.class)
           .forEach(zone -> zones.put(zone, DomainName.of(zone + ".test.")));
@@ -163,7 +170,9 @@ final class BranchesMachine implements Counterpart<BranchesMachine.World> {
 
   @Override
   public World start() {
-    World world = new World(Sender.EMPTY, Repository.FIRST, HashTreePMap.empty());
+    // The store's clock is ahead of all commit times.
+    World world =
+        new World(Sender.EMPTY.later(Duration.ofHours(1)), Repository.FIRST, HashTreePMap.empty());
     for (DomainName zone : zones.values()) {
       world = world.with(world.store().withZone(zone));
     }
@@ -240,14 +249,15 @@ final class BranchesMachine implements Counterpart<BranchesMachine.World> {
             zone,
             tree.digest(),
             tree.files() == Files.EDITED,
-            repository.ancestry(tree, keys.indexOf(head.version().checkout().key())),
+            ancestry(repository, tree, keys.indexOf(head.version().checkout().key())),
             head.copyOf(sender).filter(Head.Copy::hadHead).isPresent(),
             Optional.of(SourceCommands.SAME_NAMES));
     return new Offer(
             SourceCommands.SOURCE,
             sender,
             world.store().state().revision(),
-            checkouts.get(isUnreadable ? 0 : tree.commit()).on(isOnIdea ? IDEA : tree.local()),
+            checkout(repository, isUnreadable ? 0 : tree.commit())
+                .on(isOnIdea ? IDEA : tree.local()),
             repository.histories().get(tree.commit()).stream()
                 .filter(it -> it != tree.commit() && sendsAncestors && !isUnreadable)
                 .map(keys::get)
@@ -256,9 +266,26 @@ final class BranchesMachine implements Counterpart<BranchesMachine.World> {
         .with(
             new Offer.BranchCheck(
                 branch.lastKey(),
-                repository.ancestry(tree, keys.indexOf(branch.lastKey())),
+                ancestry(repository, tree, keys.indexOf(branch.lastKey())),
                 isStrict,
                 isUnreadable));
+  }
+
+  private Checkout.Ancestry ancestry(Repository repository, Tree tree, int other) {
+    return areShallow && other != tree.commit()
+        ? Checkout.Ancestry.UNKNOWN
+        : repository.ancestry(tree, other);
+  }
+
+  private Checkout checkout(Repository repository, int number) {
+    if (!hasWrongClock
+        || !repository.contains(repository.idea(), number)
+        || repository.contains(repository.main(), number)) {
+      return checkouts.get(number);
+    }
+    Commit commit = checkouts.get(number).commit().orElseThrow();
+    return Checkout.of(
+        new Commit(commit.id(), commit.time().plusSeconds(checkouts.size()), "", ""));
   }
 
   private World accepting(World before, DomainName zone) {

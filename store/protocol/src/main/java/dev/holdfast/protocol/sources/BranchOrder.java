@@ -84,7 +84,10 @@ final class BranchOrder {
       case AFTER -> Position.LATER;
       case BEFORE -> Position.ANCESTOR;
       case APART -> Position.APART;
-      case UNKNOWN -> hasLaterTimeThan(last) ? Position.LATER : Position.APART;
+      case UNKNOWN ->
+          source.orElseThrow().isLaterByTime(checkout.commit().orElseThrow(), last)
+              ? Position.LATER
+              : Position.APART;
     };
   }
 

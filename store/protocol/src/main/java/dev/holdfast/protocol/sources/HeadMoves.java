@@ -4,6 +4,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.legacy.OldOrphanReports;
 import dev.holdfast.protocol.legacy.OldOrphanVotes;
@@ -483,13 +484,21 @@ public final class HeadMoves {
     marked++;
   }
 
+  private Source rejecting(Source source, Checkout head) {
+    Source rejecting = source.rejecting(source.historyOf(head));
+    return head.commit()
+        .filter(_ -> state.has(Feature.BRANCHES))
+        .map(it -> rejecting.rejectingUntil(it, change.at()))
+        .orElse(rejecting);
+  }
+
   private State concluded() {
     if (!replaced.isEmpty()) {
       Source source = sources.byName().get(offer.source());
       List<String> ancestors = new ArrayList<>(offer.ancestors());
       for (Map.Entry<Checkout, Boolean> former : replaced.entrySet()) {
         if (former.getValue()) {
-          source = source.rejecting(source.historyOf(former.getKey()));
+          source = rejecting(source, former.getKey());
         } else {
           ancestors.addAll(source.historyOf(former.getKey()));
         }

@@ -153,8 +153,12 @@ public final class SourceBranches {
     if (source.branch().filter(it -> it.name().equals(name)).isPresent()) {
       return sources;
     }
-    Branch named = Branch.named(name);
-    Sources changed = sources.with(source.with(named));
+    Source switched = source.switchedTo(name);
+    Branch named = switched.branch().orElseThrow();
+    Sources changed = sources.with(switched);
+    if (named.last().isPresent()) {
+      return changed;
+    }
     List<Head> onBranch =
         headsWithFiles(sources, source)
             .filter(it -> !it.version().isEdited() && it.version().checkout().branch().equals(name))

@@ -244,7 +244,7 @@ public final class VersionOrder {
       case BEFORE -> VersionComparison.BEHIND;
       case APART -> VersionComparison.DIVERGED;
       case UNKNOWN ->
-          own.commit().get().time().isAfter(ofHead.commit().orElseThrow().time())
+          source.isLaterByTime(own.commit().get(), ofHead.commit().orElseThrow())
               ? VersionComparison.NEWER
               : VersionComparison.BEHIND;
     };
