@@ -150,10 +150,14 @@ HaveAllLeftTheHead(o) ==
 
 (* The rules of the branch, as in BranchOrder.java.                        *)
 
+IsBeforeLast(o) ==
+    \/ o.toLast = "before"
+    \/ o.toLast = "unknown" /\ o.branch = source.branch /\ Time(o.commit) < Time(source.last)
+
 IsOutdated(o) ==
     \/ /\ OutdatedEverywhere
        /\ \E c \in 1..Commits : c \notin source.rejected /\ o.commit \in source.lineages[c]
-    \/ BeforeLastIsOutdated /\ o.toLast = "before" /\ source.last \notin source.rejected
+    \/ BeforeLastIsOutdated /\ IsBeforeLast(o) /\ source.last \notin source.rejected
 
 IsCleanOnBranch(o) == o.version.files = "clean" /\ o.branch = source.branch
 IsCandidate(o)     == IsCleanOnBranch(o) /\ ~IsRejected(o) /\ ~IsOutdated(o)
@@ -229,21 +233,24 @@ HeadsAfter(o, standing) ==
     ELSE head
 
 (* The former head counts as an ancestor of a newer version, also if it is *)
-(* none in git. It is rejected if people go back from it.                  *)
+(* none in git. It is rejected if people go back from it, and so is the    *)
+(* last commit that they replace.                                          *)
 SourceAfter(o, standing) ==
-    LET old     == head[o.zone].version.commit
-        history == IF old = 0 THEN {} ELSE {old} \cup source.lineages[old]
-        listed  == IF SendsAncestors THEN Ancestors(o.commit) ELSE {}
-        gained  == (listed \cup IF standing = "chosen" THEN {} ELSE history) \ {o.commit}
-        lineage == source.lineages[o.commit] \cup gained
-        heads   == {head'[z].version.commit : z \in AllZones}
+    LET Known(c) == IF c = 0 THEN {} ELSE {c} \cup source.lineages[c]
+        old      == head[o.zone].version.commit
+        left     == IF standing # "chosen" THEN {}
+                    ELSE {old} \cup IF BecomesLast(o, standing) THEN {source.last} ELSE {}
+        listed   == IF SendsAncestors THEN Ancestors(o.commit) ELSE {}
+        gained   == (listed \cup IF standing = "chosen" THEN {} ELSE Known(old)) \ {o.commit}
+        lineage  == source.lineages[o.commit] \cup gained
+        heads    == {head'[z].version.commit : z \in AllZones}
+        times    == {source.rejectedUntil} \cup IF AreShallow THEN {Time(c) : c \in left} ELSE {}
     IN  [source EXCEPT
-            !.last     = LastAfter(o, standing),
-            !.lineages = [c \in 1..Commits |->
-                             IF c = o.commit THEN lineage ELSE IF c \in heads THEN @[c] ELSE {}],
-            !.rejected = (@ \cup IF standing = "chosen" THEN history ELSE {})
-                             \ (lineage \cup {o.commit}),
-            !.rejectedUntil = IF AreShallow /\ standing = "chosen" /\ Time(old) > @ THEN Time(old) ELSE @]
+            !.last          = LastAfter(o, standing),
+            !.lineages      = [c \in 1..Commits |->
+                                  IF c = o.commit THEN lineage ELSE IF c \in heads THEN @[c] ELSE {}],
+            !.rejected      = (@ \cup UNION {Known(c) : c \in left}) \ (lineage \cup {o.commit}),
+            !.rejectedUntil = CHOOSE t \in times : \A it \in times : it <= t]
 
 (* A commit is outdated once a later commit of main has been live, or once *)
 (* a zone has left it while main does not contain it.                      *)

@@ -147,7 +147,7 @@ OutvotedNeedsOthers == "outvoted needs others" \notin Without
 \* An ancestor of any head of the source is behind in every zone.
 OutdatedEverywhere == "outdated everywhere" \notin Without
 
-\* So is a commit that its clone shows to be before the branch's last one.
+\* So is a commit that its clone or its time puts before the branch's last one.
 BeforeLastIsOutdated == "before last is outdated" \notin Without
 
 \* A rejected commit does not pass in a zone without a head either.

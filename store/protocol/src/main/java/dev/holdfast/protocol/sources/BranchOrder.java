@@ -84,11 +84,17 @@ final class BranchOrder {
       case AFTER -> Position.LATER;
       case BEFORE -> Position.ANCESTOR;
       case APART -> Position.APART;
-      case UNKNOWN ->
-          source.orElseThrow().isLaterByTime(checkout.commit().orElseThrow(), last)
-              ? Position.LATER
-              : Position.APART;
+      case UNKNOWN -> positionByTimeTo(last);
     };
+  }
+
+  /// Of two commits of one branch, the earlier one is the ancestor.
+  private Position positionByTimeTo(Commit last) {
+    Commit own = checkout.commit().orElseThrow();
+    if (source.orElseThrow().isLaterByTime(own, last)) {
+      return Position.LATER;
+    }
+    return isOnBranch() && own.time().isBefore(last.time()) ? Position.ANCESTOR : Position.APART;
   }
 
   private boolean hasLaterTimeThan(Commit other) {
@@ -135,7 +141,11 @@ final class BranchOrder {
   }
 
   private boolean isCleanOnBranch(Offer.OfZone zone) {
-    return !zone.isEdited() && branch.filter(it -> it.name().equals(checkout.branch())).isPresent();
+    return !zone.isEdited() && isOnBranch();
+  }
+
+  private boolean isOnBranch() {
+    return branch.filter(it -> it.name().equals(checkout.branch())).isPresent();
   }
 
   private boolean isCandidate(Offer.OfZone zone) {

@@ -492,6 +492,15 @@ public final class HeadMoves {
         .orElse(rejecting);
   }
 
+  /// People go back from the branch's last commit too, even if their zone had not got it yet.
+  private Source rejectingLast(Source source) {
+    return source
+        .branch()
+        .flatMap(Branch::last)
+        .map(last -> rejecting(source, Checkout.of(last)))
+        .orElse(source);
+  }
+
   private State concluded() {
     if (!replaced.isEmpty()) {
       Source source = sources.byName().get(offer.source());
@@ -502,6 +511,9 @@ public final class HeadMoves {
         } else {
           ancestors.addAll(source.historyOf(former.getKey()));
         }
+      }
+      if (advanced.filter(it -> it.acceptedAt() == 0).isPresent()) {
+        source = rejectingLast(source);
       }
       ancestors.removeIf(offer.checkout().key()::equals);
       Set<String> heads =
