@@ -26,7 +26,8 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /// Goal: Knot and BIND that have kept a former primary's copy are reported as ahead, and the
-/// printed command makes both transfer the zone.
+/// printed command makes both transfer the zone, even if the zone is signed and has a rollout
+/// policy.
 @Tag("thorough")
 class SecondaryAheadIT {
 
@@ -64,6 +65,7 @@ class SecondaryAheadIT {
       TestCluster.start(
           TestNodeFile.single()
               .withTransfers()
+              .withSecret()
               .with("dns.notify", "127.0.0.1:%d, 127.0.0.1:%d".formatted(knotPort, bindPort)));
 
   @TempDir private Path directory;
@@ -74,6 +76,8 @@ class SecondaryAheadIT {
         SecondaryServer bind = start(SecondaryServer.Kind.BIND, bindPort, BIND, 2026120200)) {
       done("zone", "create", ZONE, "--name-server", "ns.invalid.");
       done("records", "put", "www." + ZONE, "60", "A", "192.0.2.2");
+      done("zone", "sign", ZONE);
+      done("rollout", "set", ZONE, "--wait", "10m", "--approval");
       awaitStatus(
           "Secondary 127.0.0.1:%d is ahead in zone eu.example.".formatted(knotPort),
           "Secondary 127.0.0.1:%d is ahead in zone eu.example.".formatted(bindPort));
