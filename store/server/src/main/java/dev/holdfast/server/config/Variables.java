@@ -23,6 +23,10 @@ final class Variables {
   private static final Pattern KUBERNETES =
       Pattern.compile(".*_SERVICE_HOST|.*_SERVICE_PORT(_.*)?|.*_PORT(_[0-9]+_(TCP|UDP|SCTP).*)?");
 
+  /// Images and deployment tools set variables such as `HOLDFAST_APP_VERSION`, which resemble the
+  /// key `dns.version` by chance.
+  private static final Pattern VERSION = Pattern.compile("HOLDFAST_(?!DNS_).*VERSION");
+
   /// Variables of the other commands and of the launcher. An operator's shell has them set, and
   /// they are no mistakes however much they resemble a key.
   private static final Set<String> OF_COMMANDS =
@@ -78,7 +82,9 @@ final class Variables {
 
   /// The error of a variable that is an unknown key; empty for variables of others.
   private static Optional<String> unknown(String name) {
-    if (OF_COMMANDS.contains(name) || KUBERNETES.matcher(name).matches()) {
+    if (OF_COMMANDS.contains(name)
+        || KUBERNETES.matcher(name).matches()
+        || VERSION.matcher(name).matches()) {
       return Optional.empty();
     }
     List<String> known =

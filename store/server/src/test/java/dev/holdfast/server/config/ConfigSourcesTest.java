@@ -164,6 +164,7 @@ class ConfigSourcesTest {
   void ignoresEmptyVariablesAndThoseOfOtherPrograms() {
     Map<String, String> kubernetes =
         Map.of(
+            "HOLDFAST_APP_VERSION", "0.5.0",
             "HOLDFAST_SERVICE_HOST", "10.0.0.1",
             "HOLDFAST_DNS_SERVICE_HOST", "10.0.0.1",
             "HOLDFAST_DNS_SERVICE_PORT_UDP", "53",
