@@ -12,6 +12,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
@@ -30,12 +31,6 @@ final class AddressIndex {
 
   /// The `auto_arpa_priority` of a record set that has none.
   private static final int DEFAULT_PRIORITY = 999;
-
-  /// RFC 1918, RFC 6598 and RFC 4193.
-  private static final List<Network> PRIVATE =
-      Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7")
-          .map(Network::of)
-          .toList();
 
   private final AutoPtr options;
   private final ReverseTree tree;
@@ -128,14 +123,17 @@ final class AddressIndex {
   /// Health plays no part, so a failover changes no PTR record.
   private static Stream<Rdata> addresses(PlannedContents files, DomainName owner, RecordSet set) {
     List<Rdata> all = new ArrayList<>(set.rdata());
-    set.variants().forEach(it -> disclosable(it.clients(), it.rdata().stream()).forEach(all::add));
+    set.variants()
+        .forEach(
+            it -> disclosable(set.type(), it.clients(), it.rdata().stream()).forEach(all::add));
     for (PooledSet pooled : files.definition(owner).pooled()) {
       if (pooled.type().equals(set.type())) {
         all.addAll(pooled.lastResort().rdata());
         members(pooled.pools()).forEach(all::add);
         pooled
             .rules()
-            .forEach(it -> disclosable(it.clients(), members(it.pools())).forEach(all::add));
+            .forEach(
+                it -> disclosable(set.type(), it.clients(), members(it.pools())).forEach(all::add));
       }
     }
     return all.stream();
@@ -143,9 +141,10 @@ final class AddressIndex {
 
   /// A rule for subnets alone may be the internal side of a split horizon. A public reverse zone
   /// would show its addresses to everybody, so only those from private ranges count.
-  private static Stream<Rdata> disclosable(Clients clients, Stream<Rdata> addresses) {
-    return addresses.filter(address ->
-        !clients.places().isEmpty() || PRIVATE.stream().anyMatch(it -> it.holds(address)));
+  private static Stream<Rdata> disclosable(
+      RecordType type, Clients clients, Stream<Rdata> addresses) {
+    return addresses.filter(
+        address -> !clients.places().isEmpty() || Network.isPrivate(type, address));
   }
 
   private static Stream<Rdata> members(List<Pool> pools) {
