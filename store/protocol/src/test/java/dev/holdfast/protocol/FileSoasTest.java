@@ -14,6 +14,9 @@ import dev.holdfast.protocol.sources.SoaUpdates;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.FileSoa;
 import dev.holdfast.source.FilesSample;
@@ -33,9 +36,13 @@ class FileSoasTest {
 
   private static final DomainName ZONE = DomainName.of("example.");
   private static final DomainName WWW = DomainName.of("www.example.");
+  private static final DomainName SHOP = DomainName.of("shop.example.");
   private static final long UNVERSIONED = 0;
 
   private final StoreFixture store = StoreFixture.withZone();
+
+  /// Stands for the records in the files, which each plan changes.
+  private long digest = 1;
 
   @BeforeEach
   void joinTwoSources() {
@@ -148,6 +155,51 @@ class FileSoasTest {
   }
 
   @Test
+  void aCommitOfOtherFilesDoesNotFreeTheSoaButAnEditOfTheSoaDoes() {
+    offer(1, soa(100, 3600));
+    seal(2, soa(101, 45));
+
+    offer(3, soa(101, 45));
+    assertThat(live()).isEqualTo(soa(100, 3600));
+    assertThat(obstacle("web")).contains(SoaUpdates.Obstacle.PLAN_WAITS);
+
+    offer(4, soa(102, 30));
+    assertThat(live()).isEqualTo(soa(102, 30));
+  }
+
+  @Test
+  void aPutAtOneNameOfThePlanDoesNotFreeTheSoa() {
+    offer(1, soa(100, 3600));
+    long plan = seal(2, soa(200, 45));
+    store.apply(store.put("www.example.", a(2)));
+
+    offer(2, soa(200, 45));
+    assertThat(live()).isEqualTo(soa(101, 3600));
+
+    store.apply(store.enact(plan, Command.Mode.INDEPENDENT));
+    assertThat(live()).isEqualTo(soa(200, 45));
+  }
+
+  @Test
+  void anEditWaitsUntilTheImportedSignaturesAreDeleted() {
+    offer(1, soa(100, 3600));
+    RecordSet signature = RecordSet.of(RecordType.RRSIG, 60, Rdata.of(new byte[20]));
+    long plan = store.plan("example.", store.contents("example.").with(signature));
+    store.apply(
+        new Command.ImportZone(ZONE, soa(1, 3600).fields(), Serial.of(150), plan, List.of()));
+
+    offer(2, soa(200, 45));
+    assertThat(live()).isEqualTo(soa(150, 3600));
+    assertThat(obstacle("web")).contains(SoaUpdates.Obstacle.SIGNED_ELSEWHERE);
+
+    Command.Deletion deletion = new Command.Deletion(ZONE, Optional.of(RecordType.RRSIG));
+    assertThat(
+            store.refusals(new Command.DeleteRecordSets(List.of(deletion), List.of(), List.of())))
+        .isEmpty();
+    assertThat(live()).isEqualTo(soa(200, 45));
+  }
+
+  @Test
   void theSoaOfAnAbandonedPlanStaysOut() {
     offer(1, soa(100, 3600));
     store.apply(new Command.AbandonPlan(seal(2, soa(101, 45))));
@@ -219,10 +271,12 @@ class FileSoasTest {
         store.state().revision(),
         number == UNVERSIONED ? Checkout.NONE : Checkout.of(number),
         List.of(),
-        List.of(new Offer.OfZone(ZONE, 1, false, Checkout.Ancestry.UNKNOWN, false, move, soa)));
+        List.of(
+            new Offer.OfZone(ZONE, digest, false, Checkout.Ancestry.UNKNOWN, false, move, soa)));
   }
 
   private long seal(long number, FileSoa soa) {
+    digest++;
     PlanOrigin origin =
         new PlanOrigin(
             PlanOrigin.Source.OTHER,
@@ -237,10 +291,14 @@ class FileSoasTest {
         (Outcome.RecordSetsStaged)
             store.apply(
                 new Command.StageRecordSets(
-                    plan, 0, List.of(new Command.Desired(WWW, only(a(1))))));
+                    plan,
+                    0,
+                    List.of(
+                        new Command.Desired(SHOP, only(a(1))),
+                        new Command.Desired(WWW, only(a(1))))));
     Offer offer = of("web", number, Optional.of(soa), List.of());
     assertThat(
-            store.refusals(new Command.SealPlan(plan, staged.digest(), 1, 1, Optional.of(offer))))
+            store.refusals(new Command.SealPlan(plan, staged.digest(), 2, 2, Optional.of(offer))))
         .isEmpty();
     return plan;
   }

@@ -14,6 +14,7 @@ import dev.holdfast.source.Offer;
 import dev.holdfast.source.SoaProgress;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
 ///
 /// For example, a commit changes `www` and the serial. Its plan is sealed, and the SOA waits. The
 /// enactment of the plan then changes `www` and gives the zone the file's serial in the same step,
-/// so a secondary that transfers this serial gets the new address.
+/// so a secondary that transfers this serial gets the new address. `FileSoas.tla` specifies the
+/// rules.
 public final class SoaUpdates {
 
   /// Why a pending SOA does not go live.
@@ -73,7 +75,8 @@ public final class SoaUpdates {
         && stored.head().pendingSoa().isPresent();
   }
 
-  /// The heads whose obstacle the command may have removed. Failovers and direct writes have none.
+  /// The heads whose obstacle the command may have removed. Failovers have none, and a direct write
+  /// only if it deletes imported signatures.
   private static Stream<SourceZone> candidates(State before, State after, Command command) {
     if (before.freezes() != after.freezes()
         || before.access() != after.access()
@@ -83,8 +86,18 @@ public final class SoaUpdates {
     List<DomainName> zones = new ArrayList<>();
     if (command instanceof Command.OfferVersions(Offer offer)) {
       offer.zones().forEach(it -> zones.add(it.zone()));
-    } else if (command instanceof Command.EnactPlan) {
-      before.zones().byName().differences(after.zones().byName(), (apex, _, _) -> zones.add(apex));
+    } else if (!(command instanceof Command.Refresh)) {
+      before
+          .zones()
+          .byName()
+          .differences(
+              after.zones().byName(),
+              (apex, was, _) -> {
+                if (command instanceof Command.EnactPlan
+                    || was.filter(SoaUpdates::isSignedElsewhere).isPresent()) {
+                  zones.add(apex);
+                }
+              });
     }
     return zones.stream()
         .filter(after.sources().byZone()::containsKey)
@@ -108,7 +121,7 @@ public final class SoaUpdates {
         .equals(stored.source())) {
       return Optional.of(Obstacle.OTHER_SOURCE);
     }
-    if (zone.get().signing().isEmpty() && Signatures.areIn(zone.get())) {
+    if (isSignedElsewhere(zone.get())) {
       return Optional.of(Obstacle.SIGNED_ELSEWHERE);
     }
     if (state.freezes().holding(apex, apex).isPresent()) {
@@ -117,19 +130,43 @@ public final class SoaUpdates {
     return Optional.of(Obstacle.PLAN_WAITS).filter(_ -> planWaits(state, stored));
   }
 
+  private static boolean isSignedElsewhere(Zone zone) {
+    return zone.signing().isEmpty() && Signatures.areIn(zone);
+  }
+
   /// A name that a guard refuses must not hold the SOA, so one live name of the plan is enough.
   private static boolean planWaits(State state, SourceZone stored) {
     Head head = stored.head();
     if (head.progress().doubtedAt() > head.movedAt()) {
       return true;
     }
+    if (!(state.plans().find(head.plan()).orElse(null) instanceof Plan.Sealed plan)
+        || !cameWith(plan, head)) {
+      return false;
+    }
     NameLookup names = new NameLookup(state.zones());
-    return state.plans().find(head.plan()).orElse(null) instanceof Plan.Sealed plan
-        && plan.sealed().revision() >= head.by().revision()
-        && plan.contents().endpoints().tailMap(stored.zone(), true).keySet().stream()
-            .takeWhile(owner -> owner.isWithin(stored.zone()))
-            .filter(stored::hasOrHad)
-            .allMatch(owner -> Fence.admits(plan.generation(), names.at(owner)));
+    boolean waits = false;
+    for (DomainName owner : plan.contents().endpoints().tailMap(stored.zone(), true).keySet()) {
+      if (!owner.isWithin(stored.zone())) {
+        break;
+      }
+      if (stored.hasOrHad(owner)) {
+        NameState name = names.at(owner);
+        if (Fence.isAlreadyLive(plan.generation(), name)) {
+          return false;
+        }
+        waits |= Fence.admits(plan.generation(), name);
+      }
+    }
+    return waits;
+  }
+
+  /// Whether the head's SOA belongs to the plan's records. A commit of other files moves the head
+  /// too, so the plan of an earlier head counts unless the SOA alone was edited since.
+  private static boolean cameWith(Plan.Sealed plan, Head head) {
+    FileSoa soa = head.version().soa().orElseThrow();
+    return plan.sealed().revision() >= head.by().revision()
+        || head.soa().orElseThrow().former().stream().allMatch(soa::equals);
   }
 
   /// An enactment has raised the serial already, and one command makes one version of a zone.
