@@ -1,7 +1,7 @@
 ----------------------------- MODULE SourceRules ----------------------------
 (***************************************************************************)
-(* The rules of Head, Versions, Branches and Returns, each with a switch,  *)
-(* as in Rules.                                                            *)
+(* The rules of Head, Versions, Branches, Returns and FileSoas, each with  *)
+(* a switch, as in Rules.                                                  *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the product as it is
 
@@ -23,7 +23,12 @@ ASSUME Without \subseteq
       "strict offers branch", "strict never goes back", "branch needs all",
       "silent planner keeps branch", "unreadable is refused",
       "former branch resumes", "rejected time counts",
-      "give-back is no return", "undone is no return" }
+      "give-back is no return", "undone is no return",
+      "soa is in version", "former soas count", "lower serial is old",
+      "serial only rises", "field raises serial", "only edits are taken",
+      "freeze holds soa", "unfreeze frees soa", "plan holds soa",
+      "later commit waits", "overtaken holds soa", "dirty holds soa",
+      "one name frees soa", "soa edit passes plan" }
 
 \* The store accepts only the head or a newer version.
 OnlyNewerPlans == "only newer plans" \notin Without
@@ -182,4 +187,46 @@ GiveBackIsNoReturn == "give-back is no return" \notin Without
 
 \* A plan that brings back what was undone is no return.
 UndoneIsNoReturn == "undone is no return" \notin Without
+
+\* Files that differ only in their SOA are different versions.
+SoaIsInVersion == "soa is in version" \notin Without
+
+\* Without an order, the SOA of an earlier head does not count as newer.
+FormerSoasCount == "former soas count" \notin Without
+
+\* Neither does an SOA with a lower serial than the head's.
+LowerSerialIsOld == "lower serial is old" \notin Without
+
+\* A zone takes the serial of its file only if that is ahead of its own.
+SerialOnlyRises == "serial only rises" \notin Without
+
+\* An edit of a field raises the zone's serial, even if the file's stays.
+FieldRaisesSerial == "field raises serial" \notin Without
+
+\* A zone takes only the fields that differ from the file's last SOA.
+OnlyEditsAreTaken == "only edits are taken" \notin Without
+
+\* The head's SOA waits while the zone is frozen.
+FreezeHoldsSoa == "freeze holds soa" \notin Without
+
+\* The end of the freeze makes it live.
+UnfreezeFreesSoa == "unfreeze frees soa" \notin Without
+
+\* The head's SOA waits until the plan of its version is live at a name.
+PlanHoldsSoa == "plan holds soa" \notin Without
+
+\* It still waits after a commit that leaves the zone's file as it is.
+LaterCommitWaits == "later commit waits" \notin Without
+
+\* A name at which a write has overtaken the plan does not count as live.
+OvertakenHoldsSoa == "overtaken holds soa" \notin Without
+
+\* After its plan was abandoned or overtaken, it waits for the next offer.
+DirtyHoldsSoa == "dirty holds soa" \notin Without
+
+\* One live name is enough, because a guard may refuse the others.
+OneNameFreesSoa == "one name frees soa" \notin Without
+
+\* An edit of only the SOA does not wait for the plan of an earlier version.
+SoaEditPassesPlan == "soa edit passes plan" \notin Without
 =============================================================================

@@ -117,6 +117,7 @@ class ChecksTest {
             "Versions",
             "Branches",
             "Returns",
+            "FileSoas",
             "Undo",
             "Repairs",
             "PartialReturns",

@@ -34,6 +34,8 @@ class ModuleComparisonTest {
     "Head_teams,          PlanAtOnce Delete",
     "Versions_unordered,  OfferVersions",
     "Returns,             GiveBack",
+    "FileSoas,            OfferVersions SealPlan EnactPlan",
+    "FileSoas_unordered,  OfferVersions SealPlan EnactPlan",
     "Undo_retried,        RollBackPlan RollBackName",
     "Undo_overtaken,      EnactPlan RollBackPlan",
     "PartialReturns,      EnactPlan",

@@ -5,8 +5,8 @@ import static dev.holdfast.spec.conformance.Mutation.edit;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The bugs that the comparison with `Head.tla`, `Versions.tla`, `Branches.tla` and `Returns.tla`
-/// must find.
+/// The bugs that the comparison with `Head.tla`, `Versions.tla`, `Branches.tla`, `Returns.tla` and
+/// `FileSoas.tla` must find.
 final class SourceMutations {
   private static final String ORDER = "protocol/sources/VersionOrder.java";
   private static final String BRANCH = "protocol/sources/BranchOrder.java";
@@ -17,11 +17,13 @@ final class SourceMutations {
   private static final String RETIREMENT = "protocol/sources/RetirementTransitions.java";
   private static final String LIMIT = "protocol/write/RetirementLimit.java";
   private static final String KIND = "protocol/write/ChangeKind.java";
+  private static final String SOA_UPDATES = "protocol/sources/SoaUpdates.java";
 
   private SourceMutations() {}
 
   static List<Mutation> all() {
-    return Stream.of(ofPlans(), ofLiveness(), ofDeletions(), ofOrder(), ofBranches(), ofReturns())
+    return Stream.of(
+            ofPlans(), ofLiveness(), ofDeletions(), ofOrder(), ofBranches(), ofReturns(), ofSoas())
         .flatMap(List::stream)
         .toList();
   }
@@ -326,5 +328,92 @@ final class SourceMutations {
             "an undo taken back for free",
             "PlanNewer",
             edit(KIND, "last.cause().isEmpty()", "true")));
+  }
+
+  private static List<Mutation> ofSoas() {
+    return List.of(
+        Mutation.in(
+            "FileSoas_unordered",
+            "an SOA that makes no other version",
+            "OfferVersions",
+            edit("source/Version.java", "&& !hasOtherSoaThan(other)", "")),
+        Mutation.in(
+            "FileSoas_unordered",
+            "the SOAs of earlier heads forgotten",
+            "OfferVersions",
+            edit(ORDER, "|| head.soa().orElseThrow().former().contains(own)", "")),
+        Mutation.in(
+            "FileSoas_unordered",
+            "a lower serial taken for an edit",
+            "OfferVersions",
+            edit(
+                ORDER,
+                "head.version().soa().orElseThrow().serial().isAfter(own.serial())",
+                "false")),
+        Mutation.in(
+            "FileSoas",
+            "the serial of a file taken although it is behind",
+            "OfferVersions",
+            edit("source/FileSoa.java", "&& serial.isAfter(live.serial) ?", "?"),
+            edit(
+                SOA_UPDATES,
+                "wanted.serial().isAfter(next.serial())",
+                "!wanted.serial().equals(published)")),
+        Mutation.in(
+            "FileSoas",
+            "a field changed under the same serial",
+            "OfferVersions",
+            edit(SOA_UPDATES, ".with(zone.serial().orAfter(published))", "")),
+        Mutation.in(
+            "FileSoas",
+            "a field taken that the file has not edited",
+            "OfferVersions",
+            edit("source/FileSoa.java", "? live : to", "? to : to")),
+        Mutation.in(
+            "FileSoas",
+            "the SOA of a frozen zone changed",
+            "OfferVersions",
+            edit(SOA_UPDATES, "state.freezes().holding(apex, apex).isPresent()", "false")),
+        Mutation.in(
+            "FileSoas",
+            "an SOA forgotten at the end of a freeze",
+            "Unfreeze",
+            edit(SOA_UPDATES, "before.freezes() != after.freezes()", "false")),
+        Mutation.in(
+            "FileSoas",
+            "an SOA published before its plan",
+            "OfferVersions",
+            edit(SOA_UPDATES, "_ -> planWaits(state, stored)", "_ -> false")),
+        Mutation.in(
+            "FileSoas",
+            "an SOA freed by a commit of other files",
+            "OfferVersions",
+            edit(
+                SOA_UPDATES,
+                "|| head.soa().orElseThrow().former().stream().allMatch(soa::equals)",
+                "")),
+        Mutation.in(
+            "FileSoas",
+            "an overtaken name taken for a live one",
+            "OfferVersions",
+            edit(
+                SOA_UPDATES,
+                "Fence.isAlreadyLive(plan.generation(), name)",
+                "!Fence.admits(plan.generation(), name)")),
+        Mutation.in(
+            "FileSoas",
+            "the SOA of a dirty head published",
+            "EnactPlan",
+            edit(SOA_UPDATES, "head.progress().doubtedAt() > head.movedAt()", "false")),
+        Mutation.in(
+            "FileSoas",
+            "an SOA that waits for all names",
+            "EnactPlan",
+            edit(SOA_UPDATES, "Fence.isAlreadyLive(plan.generation(), name)", "false")),
+        Mutation.in(
+            "FileSoas",
+            "an SOA held by the plan of an earlier version",
+            "OfferVersions",
+            edit(SOA_UPDATES, "|| !cameWith(plan, head)", "")));
   }
 }

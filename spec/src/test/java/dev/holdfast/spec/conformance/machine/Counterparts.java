@@ -25,6 +25,7 @@ public final class Counterparts {
       case "Versions" -> new VersionsMachine(constants);
       case "Branches" -> new BranchesMachine(constants);
       case "Returns" -> new ReturnsMachine();
+      case "FileSoas" -> new FileSoasMachine(constants);
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
       case "PartialReturns" -> new PartialReturnsMachine(constants);

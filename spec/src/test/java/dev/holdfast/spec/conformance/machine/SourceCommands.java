@@ -55,6 +55,10 @@ final class SourceCommands {
   }
 
   static Command open(int version) {
+    return open(version, commit(version));
+  }
+
+  static Command open(int version, Checkout checkout) {
     return new Command.OpenPlan(
         Optional.of(
             new PlanOrigin(
@@ -63,7 +67,7 @@ final class SourceCommands {
                 new FilesVersion(version, 1),
                 false,
                 true,
-                Optional.of(new SourceFiles(SOURCE, commit(version), false)))));
+                Optional.of(new SourceFiles(SOURCE, checkout, false)))));
   }
 
   /// Fills an open plan, and tries to seal it.
