@@ -23,7 +23,9 @@ final class NamespaceClient {
 
   private static final int BYTES = 125_000;
   private static final int LONG_MILLIS = 1000;
-  private static final Duration DELAY = Duration.ofSeconds(20);
+
+  /// Each delay is drawn from zero up to this time, and must not be short by chance.
+  private static final Duration DELAY = Duration.ofDays(1);
 
   private NamespaceClient() {}
 
