@@ -32,6 +32,7 @@ import dev.holdfast.source.SourceFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The entry to the state machine. It answers repeated requests from the [RequestTable], checks
 /// [Permissions], lets [CommandTable] carry the command out, and then records the outcome in the
@@ -173,9 +174,8 @@ public final class Protocol {
           case Outcome.OrphansReported it -> it.retired();
           case Outcome _ -> List.of();
         };
-    boolean changesSoa =
-        request.command() instanceof Command.OfferVersions && before.zones() != after.zones();
-    if (!changesSoa && Routine.covers(after, request.command(), outcome, changed)) {
+    List<String> soas = SoaUpdates.changedByOffer(before, after, request.command());
+    if (soas.isEmpty() && Routine.covers(after, request.command(), outcome, changed)) {
       return after;
     }
     Object command =
@@ -189,7 +189,7 @@ public final class Protocol {
             reason(after, request),
             command.getClass().getSimpleName(),
             retired.isEmpty()
-                ? subjects(request.command(), after)
+                ? joined(subjects(request.command(), after), soas)
                 : AuditEntry.few(retired, DomainName::toString),
             !(outcome instanceof Outcome.Refused),
             after.has(Feature.AUDIT_WORDING) ? outcome.summary() : OldAuditTexts.result(outcome),
@@ -200,5 +200,9 @@ public final class Protocol {
                 ? Optional.of(AuditEntry.Facts.of(request.command(), outcome, changed))
                 : Optional.empty());
     return after.with(after.audit().with(entry));
+  }
+
+  private static List<String> joined(List<String> first, List<String> second) {
+    return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
   }
 }

@@ -95,6 +95,8 @@ class FileSoasTest {
     assertThat(store.state().audit().next()).isEqualTo(next);
     offer(3, soa(100, 45));
     assertThat(store.state().audit().next()).isEqualTo(next + 1);
+    assertThat(store.state().audit().entries().get(next).subjects())
+        .contains("the SOA of zone example.");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.sources;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
@@ -68,6 +69,17 @@ public final class SoaUpdates {
       }
     }
     return state;
+  }
+
+  /// The SOAs that have gone live without a plan, in the words of the audit log. An offer changes
+  /// nothing else in a zone.
+  public static List<String> changedByOffer(State before, State after, Command command) {
+    if (!(command instanceof Command.OfferVersions)) {
+      return List.of();
+    }
+    List<DomainName> zones = new ArrayList<>();
+    before.zones().byName().differences(after.zones().byName(), (apex, _, _) -> zones.add(apex));
+    return AuditEntry.few(zones, apex -> "the SOA of zone " + apex);
   }
 
   public static boolean isPending(SourceZone stored) {
