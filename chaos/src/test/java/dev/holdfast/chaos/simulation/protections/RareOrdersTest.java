@@ -240,12 +240,15 @@ public class RareOrdersTest {
   @Test
   public void aPlanForANameThatHasLeftTheFilesIsWithdrawn() {
     Script run = new Script(1);
+    List<Long> before = List.copyOf(run.store.enacted());
     run.write("a.w", fixed(3));
     run.agents.plan(0, true);
     run.remove("a.w");
     run.agents.plan(0, true);
     run.agents.rest();
     assertThat(run.addresses("a.w")).isEmpty();
+    // A revert would delete the name again, so its absence does not show that it never was live.
+    assertThat(run.store.enacted()).hasSameSizeAs(before);
   }
 
   @Test
