@@ -19,7 +19,6 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Limits;
-import dev.holdfast.record.Network;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.Backend;
@@ -40,6 +39,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
@@ -406,6 +406,11 @@ class PlannerVotesTest {
 
   /// A planner with a caller of its own.
   private final class Site {
+    private static final int SOCKETS = 100;
+
+    /// Each check has to pass it before it connects.
+    private final Semaphore gate = new Semaphore(1);
+
     final String name;
     final HoldfastClient connection;
     final HealthChecks checks;
@@ -422,7 +427,7 @@ class PlannerVotesTest {
     Site(String name, Duration timeout) {
       this.name = name;
       connection = cluster.client(name);
-      checks = new HealthChecks(OFTEN, timeout);
+      checks = new HealthChecks(OFTEN, timeout, new Probe(), SOCKETS, this::nanosAfterGate);
       health =
           new ReportedHealth(
               checks, connection, name, PlannerVotesTest.this::nanos, Long.MAX_VALUE);
@@ -441,8 +446,19 @@ class PlannerVotesTest {
     /// Ends its steps and its checks, which keep their last results.
     void pause() {
       isRunning = false;
-      checks.limitTo(List.of(Network.of("127.0.1.0/24")));
-      await().atMost(TestTimeouts.WAIT).until(() -> checks.trouble().isPresent());
+      gate.acquireUninterruptibly();
+      long backends = client.backends().list(ListBackendsRequest.getDefaultInstance()).count();
+      await().atMost(TestTimeouts.WAIT).until(() -> gate.getQueueLength() >= backends);
+    }
+
+    private long nanosAfterGate() {
+      try {
+        gate.acquire();
+        gate.release();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+      return System.nanoTime();
     }
 
     /// Takes steps again, until the store has its result from before the pause.
@@ -452,7 +468,7 @@ class PlannerVotesTest {
     }
 
     void resumeChecks() {
-      checks.limitTo(List.of());
+      gate.release();
     }
 
     boolean reports(String backend) {
