@@ -3,6 +3,7 @@ package dev.holdfast.chaos.net;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -11,6 +12,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /// Connects to a process in another network namespace.
 final class NamespaceClient {
@@ -49,48 +51,61 @@ final class NamespaceClient {
   }
 
   private static void visit(Network network) throws Exception {
-    print("open", network);
+    String host = network.host("a");
+    System.out.println("connects at first: " + soon(() -> connects(host)));
     Network.Obstacle cut = network.cut("a");
-    print("cut", network);
+    System.out.println("connects during a cut: " + connects(host));
     cut.close();
-    print("plugged", network);
+    System.out.println("connects after the cut: " + soon(() -> connects(host)));
     Network.Obstacle loss = network.lose(Network.CLIENTS, "a", 100);
-    print("lost towards", network);
+    System.out.println("connects during packet loss: " + connects(host));
     loss.close();
-    print("restored", network);
-    long direct = exchange(network.host("a"));
+    System.out.println("connects after the loss: " + soon(() -> connects(host)));
     Network.Obstacle narrow = network.narrow("a", KILOBITS);
-    System.out.println("narrow: " + (exchange(network.host("a")) > direct + LONG_MILLIS));
+    System.out.println("is fast with little bandwidth: " + isFast(host));
     narrow.close();
-    System.out.println("wide: " + (exchange(network.host("a")) < LONG_MILLIS));
+    System.out.println("is fast with full bandwidth: " + soon(() -> isFast(host)));
     Network.Obstacle delay = network.delay(Map.of("a", PORT, "b", PORT), DELAY);
-    System.out.println("late: " + neighbour(network));
+    System.out.println("is fast during a delay: " + isFastAtNeighbour(network));
     delay.close();
-    System.out.println("late no more: " + neighbour(network));
+    System.out.println("is fast after the delay: " + soon(() -> isFastAtNeighbour(network)));
   }
 
-  /// The neighbour's result.
-  private static String neighbour(Network network) throws IOException {
-    return start(network, "b", Neighbour.class).output().readLine();
+  /// Repeats a probe that must succeed. The kernel takes up to a second to bring a bridge up, and
+  /// another to repeat an ARP request, and a busy machine can delay any single attempt.
+  private static boolean soon(Callable<Boolean> probe) throws Exception {
+    long deadline = System.nanoTime() + TestTimeouts.WAIT.toNanos();
+    while (!probe.call()) {
+      if (System.nanoTime() - deadline > 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  /// The time in milliseconds to receive a large response.
-  private static long exchange(String host) throws IOException {
+  private static boolean isFastAtNeighbour(Network network) throws IOException {
+    return Boolean.parseBoolean(start(network, "b", Neighbour.class).output().readLine());
+  }
+
+  /// Whether a large response arrives within [#LONG_MILLIS].
+  private static boolean isFast(String host) throws IOException {
     long begun = System.nanoTime();
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, PORT), TIMEOUT_MILLIS);
       socket.setSoTimeout(LONG_MILLIS);
       socket.getInputStream().readAllBytes();
+    } catch (SocketTimeoutException _) {
+      return false;
     }
-    return (System.nanoTime() - begun) / 1_000_000;
+    return (System.nanoTime() - begun) / 1_000_000 < LONG_MILLIS;
   }
 
-  private static void print(String when, Network network) {
+  private static boolean connects(String host) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(network.host("a"), PORT), TIMEOUT_MILLIS);
-      System.out.println(when + ": heard");
-    } catch (IOException silent) {
-      System.out.println(when + ": silence");
+      socket.connect(new InetSocketAddress(host, PORT), TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException _) {
+      return false;
     }
   }
 
@@ -120,11 +135,7 @@ final class NamespaceClient {
     private Neighbour() {}
 
     public static void main(String[] arguments) throws IOException {
-      try {
-        System.out.println(exchange(arguments[0]) < LONG_MILLIS ? "prompt" : "late");
-      } catch (SocketTimeoutException _) {
-        System.out.println("late");
-      }
+      System.out.println(isFast(arguments[0]));
     }
   }
 }

@@ -32,15 +32,15 @@ class NetworkIT {
 
     assertThat(output.lines())
         .containsSubsequence(
-            "open: heard",
-            "cut: silence",
-            "plugged: heard",
-            "lost towards: silence",
-            "restored: heard",
-            "narrow: true",
-            "wide: true",
-            "late: late",
-            "late no more: prompt");
+            "connects at first: true",
+            "connects during a cut: false",
+            "connects after the cut: true",
+            "connects during packet loss: false",
+            "connects after the loss: true",
+            "is fast with little bandwidth: false",
+            "is fast with full bandwidth: true",
+            "is fast during a delay: false",
+            "is fast after the delay: true");
   }
 
   @Test
