@@ -92,11 +92,20 @@ Merged(entry, n) == Taking(entry, Kept(entry, n), Has(n))
 ByPut  == 0
 ByUndo == -1
 
+Repeats(p) == p > 1 /\ plans[p].commit = plans[p - 1].commit /\ plans[p].names \subseteq plans[p - 1].names
+
+(* The plans whose work an edit does: its author, and the repeats of that  *)
+(* plan that exist already.                                                *)
+Serving(author) ==
+    {author} \cup If(LateIsUnfinished /\ author \in DOMAIN plans,
+                     {q \in (author + 1)..Len(plans) : \A r \in (author + 1)..q : Repeats(r)})
+
 (* The name n after a write.  Its fence is the newest plan that can no     *)
 (* longer go live there.                                                   *)
 Written(n, author, wanted, mark) ==
     LET fence == IF author \in DOMAIN plans THEN author ELSE Len(plans)
-        edit  == [by |-> author, was |-> Has(n), is |-> wanted, from |-> live[n].fence, to |-> fence]
+        edit  == [by |-> author, serves |-> Serving(author), was |-> Has(n), is |-> wanted,
+                  from |-> live[n].fence, to |-> fence]
     IN  [wanted  |-> wanted, mark |-> mark, fence |-> fence,
          history |-> IF wanted = Has(n) THEN live[n].history ELSE <<edit>> \o live[n].history]
 
@@ -125,7 +134,9 @@ Seal(c, names) ==
     /\ plans' = Append(plans, [commit |-> c, names |-> names])
     /\ UNCHANGED <<live, rejected, frozen, rollOut>>
 
-Edited(c) == Differing(Repo[c - 1], Repo[c])
+(* The types that commit c changes.  The first commit is live from the     *)
+(* start.                                                                  *)
+Edited(c) == If(c > 1, Differing(Repo[c - 1], Repo[c]))
 
 (* Somebody pushes the next commit, and the planner seals its plan.  By    *)
 (* committing a value anew after its correction has gone live, a person    *)
@@ -134,8 +145,8 @@ Commit(c, entry) ==
     /\ c = commit + 1 /\ entry = Repo[c]
     /\ entry \in Range(SubSeq(Repo, 1, commit)) => \A n \in Names : Has(n) = Repo[commit]
     /\ Seal(c, Names)
-    /\ asked' = [asked EXCEPT !.undone    = @ \ {<<n, t, entry[t]>> : n \in Names, t \in Edited(c)},
-                              !.overruled = @ \ (Names \X Edited(c))]
+    /\ LET anew == {<<n, t, entry[t]>> : n \in Names, t \in Edited(c)}
+       IN  asked' = [asked EXCEPT !.undone = @ \ anew, !.outdated = @ \ anew, !.overruled = @ \ (Names \X Edited(c))]
     /\ UNCHANGED acts
 
 (* The planner plans the names again that differ from its files.           *)
@@ -189,8 +200,6 @@ Origin(n, t, value) ==
 
 Awaited(p, n) == If(n \in plans[p].names, Differing(Merged(Stated(p), n), Has(n)))
 
-Repeats(p) == p > 1 /\ plans[p].commit = plans[p - 1].commit /\ plans[p].names \subseteq plans[p - 1].names
-
 (* The fence before the puts of other record sets than t, if those are the *)
 (* newest of `edits`.  Such a put stops a plan, but does not finish it.    *)
 RECURSIVE FenceOfSet(_, _, _)
@@ -199,11 +208,12 @@ FenceOfSet(t, fence, edits) ==
        /\ edits[1].by = ByPut /\ edits[1].to = fence /\ edits[1].was[t] = edits[1].is[t]
     THEN FenceOfSet(t, edits[1].from, Tail(edits)) ELSE fence
 
-(* How far earlier plans had got at the record sets of n that q changed.   *)
+(* How far earlier plans had got at the record sets of n that were changed *)
+(* for q.                                                                  *)
 FencesBefore(q, n) ==
     LET edits == live[n].history IN
     UNION {{FenceOfSet(t, edits[i].from, SubSeq(edits, i + 1, Len(edits))) : t \in Differing(edits[i].was, edits[i].is)} :
-              i \in {i \in DOMAIN edits : edits[i].by = q}}
+              i \in {i \in DOMAIN edits : q \in edits[i].serves}}
 
 (* The oldest plan for which p stands.  It stands for the plans that it    *)
 (* repeats, unless these had finished wherever the repeat has work to do.  *)
@@ -272,13 +282,15 @@ MarkAfterRollBack(n, wanted, rejections) ==
         types   == Differing(Has(n), wanted) \cup live[n].mark.types \cup wrong
     IN  Mark(planned, types \cap Differing(planned, wanted), wanted)
 
+Restoring(earlier) == {n \in Names : earlier[n] # Has(n)}
+
 (* Gives the names the values `earlier`, and rejects the values `undone`   *)
 (* and `unreached`.  A name that a rejected value was about to reach is    *)
 (* written too, so that it gets the mark.                                  *)
 RollBack(earlier, copies, undone, unreached, whole) ==
     \E others \in {InRollOut(undone, whole)} :
     \E all \in {Adding(Adding(rejected, undone \cup unreached), others)} :
-        LET restored == {n \in Names : earlier[n] # Has(n)}
+        LET restored == Restoring(earlier)
             restated == {n \in {r.name : r \in unreached \cup others} \ frozen : Against(all, n, Coming(n)) # {}}
         IN  /\ (restored # {} \/ all # rejected \/ copies # rollOut.copies) = TRUE
             /\ WriteByHand([n \in restored \cup restated |->
@@ -315,7 +327,7 @@ RollBackPlan(p) ==
                    UNION {Rejections(n, Differing(Has(n), earlier[n]), Has(n), p) : n \in Names},
                    If(UnreachedIsRejected, UNION {Rejections(n, Unreached(first, p, n), Stated(p), p) : n \in Names}),
                    {plans[p].commit})
-    /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup ValuesOf(p),
+    /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup ValuesOf(p) \cup Removed,
                               !.overruled = @ \cup InFiles({<<n, t, Stated(p)[t]>> : n \in Names, t \in Types})]
 
 KindOf(types) == IF types = Types THEN "roll back name" ELSE "roll back type"
@@ -356,7 +368,9 @@ GiveBack(n) ==
     /\ Act("give back") /\ \E t \in Types : <<n, t>> \in asked.overruled
     /\ live' = [live EXCEPT ![n].mark = NoMark]
     /\ rejected' = {r \in rejected : GiveBackEndsRejection => r.name # n}
-    /\ asked' = [asked EXCEPT !.undone = {value \in @ : value[1] # n}, !.overruled = @ \ ({n} \X Types)]
+    /\ asked' = [asked EXCEPT !.undone    = {value \in @ : value[1] # n},
+                              !.outdated  = {value \in @ : value[1] # n},
+                              !.overruled = @ \ ({n} \X Types)]
     /\ UNCHANGED <<commit, plans, frozen, rollOut>>
 
 (* An operator takes back the only rollback so far, at all its names.      *)
@@ -373,7 +387,8 @@ Put(n, t) ==
     /\ LET wanted == [Has(n) EXCEPT ![t] = "put"]
        IN  WriteByHand(n :> Written(n, ByPut, wanted, Mark(Coming(n), Kept(Coming(n), n) \cup {t}, wanted)),
                        rejected, rollOut.copies)
-    /\ asked' = [asked EXCEPT !.overruled = @ \cup {<<n, t>>}]
+    /\ asked' = [asked EXCEPT !.outdated  = @ \cup {<<n, t, Repo[c][t]>> : c \in 1..commit},
+                              !.overruled = @ \cup {<<n, t>>}]
     /\ UNCHANGED <<commit, plans, frozen>>
 
 (* A deployment submits the same files once more.                          *)
@@ -390,6 +405,7 @@ Init ==
     /\ live = [n \in Names |-> [wanted |-> Repo[1], mark |-> NoMark, fence |-> 0, history |-> <<>>]]
     /\ asked = [undone    |-> {},    \* the triples <<name, type, value>> that were rolled back
                 aborted   |-> {},    \* those that an abort has undone
+                outdated  |-> {},    \* those that the files had before a put
                 overruled |-> {}]    \* the pairs <<name, type>> where a person is later than the files
     /\ commit = 1 /\ plans = <<>> /\ rejected = {} /\ frozen = {} /\ rollOut = NoRollOut /\ acts = <<>>
 
@@ -419,14 +435,25 @@ TypeOK == Len(plans) <= commit - 1 + Len(acts)
 (* a give-back, by resuming the rollout, or by committing the value anew.  *)
 UndoneStaysOut == [][acts' = acts => Brought \cap (asked.undone \cup asked.aborted) = {}]_vars
 
-(* The rollback of the first plan of a commit must leave none of that      *)
-(* commit's values, whichever plans have brought them.  The same holds for *)
-(* a deployment that has merely run twice, and for the rest of a plan that *)
-(* a put of another record set has overtaken.                              *)
+(* The triples <<name, type, value>> that an operator expects the rollback *)
+(* of plan p to remove.  The first plan of a commit stands for that commit *)
+(* at all names.  So does a deployment that has merely run twice, and the  *)
+(* rest of a plan that a put of another record set has overtaken.  The     *)
+(* planner's repeat after an abort stands for it at its own names.         *)
+Expected(p) ==
+    IF acts \in {<<"submit">>, <<"put TXT">>} \/ \A q \in 1..(p - 1) : Stated(q) # Stated(p)
+    THEN {<<n, value[2], value[3]>> : n \in Names, value \in ValuesOf(p)}
+    ELSE If(acts = <<"abort">>, ValuesOf(p))
+
+AreGone(values) == \A value \in values : Has(value[1])[value[2]] # value[3]
+
+(* After the rollback of a plan, no name may have a value of its commit,   *)
+(* whichever plan has brought it.  Only a freeze may make the store refuse *)
+(* the rollback while such a value is live.                                *)
 UndoIsComplete ==
-    \A p \in If(MayAct("roll back plan"), DOMAIN plans) :
-        (acts \in {<<"submit">>, <<"put TXT">>} \/ \A q \in 1..(p - 1) : Stated(q) # Stated(p)) =>
-            \A value \in ValuesOf(p), n \in Names : Restored(First(p), p, n)[value[2]] # value[3]
+    \A p \in If(MayAct("roll back plan"), DOMAIN plans) : \A values \in {Expected(p)} \ {{}} :
+        \/ ENABLED (RollBackPlan(p) /\ AreGone(values)')
+        \/ (AreGone(values) \/ frozen # {}) /\ ~ENABLED RollBackPlan(p)
 
 IsAtRest(n) ==
     /\ rollOut.phase # "aborted" /\ n \notin frozen
@@ -438,14 +465,21 @@ IsAtRest(n) ==
 OthersGoOn ==
     \A n \in Names : \A t \in Differing(Has(n), Repo[commit]) : <<n, t>> \in asked.overruled \/ ~IsAtRest(n)
 
-(* No plan may replace a put before the files change its record set.       *)
+(* A plan may replace a put only with a value that was committed after the *)
+(* put.                                                                    *)
 PutsStay ==
-    [][acts' = acts => \A value \in Removed : value[3] = "put" => <<value[1], value[2]>> \notin asked.overruled]_vars
+    [][acts' = acts => \A value \in Brought \cap asked.outdated : Has(value[1])[value[2]] # "put"]_vars
 
 (* An abort must not return to a value that was rolled back, because a     *)
 (* failing gate is no person.                                              *)
 AbortBringsNothingUndone ==
     [][rollOut.phase = "running" /\ rollOut'.phase = "aborted" => Brought \cap asked.undone = {}]_vars
+
+-----------------------------------------------------------------------------
+(* A flawed operator, which a `_bug_` configuration puts in the place of   *)
+(* Restoring.                                                              *)
+
+RestoringUnfrozen(earlier) == {n \in Names \ frozen : earlier[n] # Has(n)}
 
 -----------------------------------------------------------------------------
 (* For the comparison with the code, as in Drains.tla.                     *)

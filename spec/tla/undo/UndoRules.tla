@@ -8,7 +8,7 @@ ASSUME Without \subseteq
     { "unreached is rejected", "overtaken is rejected",
       "rollout is rejected", "rejected is left out", "copies are revised",
       "abort holds zone", "repeat stands for plan", "carried is restored",
-      "overtaken is unfinished", "overtaken is carried",
+      "overtaken is unfinished", "late is unfinished", "overtaken is carried",
       "undo is no origin", "other sets pass",
       "correction is unmarked", "marks are by set",
       "correction ends rejection", "only newer corrects",
@@ -45,6 +45,9 @@ RepeatStandsForPlan == "repeat stands for plan" \notin Without
 
 \* That also holds for a plan that a put of another record set has overtaken.
 OvertakenIsUnfinished == "overtaken is unfinished" \notin Without
+
+\* And it holds for a plan that has changed a name after its repeat was opened.
+LateIsUnfinished == "late is unfinished" \notin Without
 
 \* It includes the values that a later plan has carried for it.
 CarriedIsRestored == "carried is restored" \notin Without

@@ -98,6 +98,11 @@ final class UndoMutations {
             "RollBackPlan",
             edit("protocol/plans/PlanEdits.java", "fence = before.fence();", "break;")),
         Mutation.in(
+            "Undo_repeats",
+            "a late predecessor taken as finished",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "state.has(Feature.LATE_PREDECESSORS)", "false")),
+        Mutation.in(
             "Undo_other_set",
             "a carried value not restored",
             "RollBackPlan",

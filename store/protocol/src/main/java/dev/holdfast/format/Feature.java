@@ -170,6 +170,10 @@ public enum Feature {
   /// again.
   REVERTED_NAMES(9),
 
+  /// The rollback of a repeated plan includes a predecessor that changed a name after the repeat
+  /// was opened.
+  LATE_PREDECESSORS(9),
+
   /// A health check can have expected statuses and text, headers, a timeout and other addresses,
   /// and can skip the verification of TLS.
   PROBE_OPTIONS(9),

@@ -3,6 +3,7 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -45,6 +46,9 @@ final class UndoStory {
     givingAPlanBack();
     rollBackOfAHalfLivePlan();
     writesDuringTheFreeze();
+    if (story.has(Feature.LATE_PREDECESSORS)) {
+      rollBackOfAnOutrunRepeat();
+    }
   }
 
   private void putsAtAPool() {
@@ -65,9 +69,7 @@ final class UndoStory {
 
   private void rollBackOfAHalfLivePlan() {
     long wrong = plan(PlanOrigin.Source.FILES, fixed(FIRST, 9), pooled(1), fixed(UNREACHED, 9));
-    story.submit(
-        new Command.EnactPlan(
-            wrong, new Command.Scope.Named(List.of(FIRST)), Command.Mode.INDEPENDENT, List.of()));
+    enactAt(wrong, FIRST);
     rollBack(new Command.Selection.LiveFrom(wrong), Optional.empty());
     story.refused(
         FormatStory.enactment(plan(PlanOrigin.Source.OTHER, fixed(UNREACHED, 9))),
@@ -84,6 +86,29 @@ final class UndoStory {
         new Command.RollBack(
             first, new Command.Destination.Generation(restored.generation()), List.of(), true);
     assertThat(story.submit(same).outcome()).isEqualTo(new Outcome.RolledBack(0, 0, false));
+  }
+
+  /// The first plan reaches one name before a put there, and the other after its repeat is sealed.
+  private void rollBackOfAnOutrunRepeat() {
+    DomainName early = name("early");
+    DomainName late = name("late");
+    enact(plan(PlanOrigin.Source.OTHER, fixed(early, 1), fixed(late, 1)));
+    long first = plan(PlanOrigin.Source.OTHER, fixed(early, 9), fixed(late, 9));
+    enactAt(first, early);
+    put(new Command.Put(early, FormatStory.addresses(60, 1)));
+    // The repeat has the same files.
+    version--;
+    long repeat = plan(PlanOrigin.Source.OTHER, fixed(early, 9), fixed(late, 9));
+    enactAt(first, late);
+    enact(repeat);
+    assertThat(rollBack(new Command.Selection.LiveFrom(repeat), Optional.empty()))
+        .isEqualTo(new Outcome.RolledBack(repeat + 1, 2, true));
+  }
+
+  private void enactAt(long plan, DomainName owner) {
+    story.submit(
+        new Command.EnactPlan(
+            plan, new Command.Scope.Named(List.of(owner)), Command.Mode.INDEPENDENT, List.of()));
   }
 
   private Outcome rollBack(Command.Selection selection, Optional<RecordType> type) {

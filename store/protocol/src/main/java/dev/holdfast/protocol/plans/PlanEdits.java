@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Edit;
@@ -126,8 +127,21 @@ public final class PlanEdits {
       for (RecordType type : after.wanted().differing(before.wanted())) {
         long fence = fenceOfSet(type, before.fence(), versions.subList(i, versions.size()));
         lowestFences.merge(after.change().generation(), fence, Math::min);
+        repeatsServedBy(after.change())
+            .forEach(repeat -> lowestFences.merge(repeat.generation(), fence, Math::min));
       }
     }
+  }
+
+  /// The repeats whose work a predecessor has done with this change, because it was enacted at the
+  /// name after they were opened. Without them, the result of a rollback would depend on which of
+  /// two plans with the same value an enactor wrote first.
+  private Stream<Plan> repeatsServedBy(Change change) {
+    return state.has(Feature.LATE_PREDECESSORS) && standsFor(change.generation())
+        ? plans.stream()
+            .takeWhile(it -> it.generation() > change.generation())
+            .filter(it -> it.opened().revision() < change.revision())
+        : Stream.empty();
   }
 
   /// The name's fence before the puts of other record sets that came last. Such a put stops a plan,
