@@ -12,6 +12,7 @@ import dev.holdfast.v1.GiveBackResponse;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.ListRecordSetsResponse;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.NameDetails;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
@@ -20,11 +21,17 @@ import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.WatchRecordSetsResponse;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Calls of the record set service.
 public final class RecordSetClient {
+
+  /// One entry of [#listWithDetails].
+  public record DetailedName(LiveEndpoint endpoint, NameDetails details) {}
 
   private final Calls calls;
 
@@ -52,13 +59,29 @@ public final class RecordSetClient {
 
   /// All names that `request` selects, fetched page by page.
   public Stream<LiveEndpoint> list(ListRecordSetsRequest request) {
+    return paged(request, ListRecordSetsResponse::getEndpointsList);
+  }
+
+  /// Like [#list], with the owner and the health of each name, and the values that match the
+  /// request's `value` and `value_part`. The stream continues after a partial page.
+  public Stream<DetailedName> listWithDetails(ListRecordSetsRequest request) {
+    return paged(
+        request.toBuilder().setWithDetails(true).build(),
+        page ->
+            IntStream.range(0, page.getEndpointsCount())
+                .mapToObj(i -> new DetailedName(page.getEndpoints(i), page.getDetails(i)))
+                .toList());
+  }
+
+  private <T> Stream<T> paged(
+      ListRecordSetsRequest request, Function<ListRecordSetsResponse, List<T>> entries) {
     PageRequest page =
         request.getPage().getPageSize() > 0
             ? request.getPage()
             : PageRequest.newBuilder().setPageSize(Limits.PAGE_SIZE_MAX).build();
     return Paging.stream(
         token -> page(request.toBuilder().setPage(page.toBuilder().setPageToken(token)).build()),
-        ListRecordSetsResponse::getEndpointsList,
+        entries,
         ListRecordSetsResponse::getNextPageToken);
   }
 

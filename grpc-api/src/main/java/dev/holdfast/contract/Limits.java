@@ -36,6 +36,9 @@ public final class Limits {
 
   public static final int PAGE_SIZE_MAX = 1000;
 
+  /// How long a node searches for the names of one page, before it returns a partial page.
+  public static final Duration SCAN_TIME = Duration.ofSeconds(1);
+
   /// Characters of a request id, a caller's name and a reason.
   public static final int REQUEST_ID_CHARACTERS = 64;
 

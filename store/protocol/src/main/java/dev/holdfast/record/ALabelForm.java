@@ -15,4 +15,10 @@ public sealed interface ALabelForm {
   static ALabelForm of(String name) {
     return ALabels.of(name);
   }
+
+  /// The A-label form of `name` for a query. Text that is ASCII, or has no such form, stays as it
+  /// is.
+  static String orUnchanged(String name) {
+    return !NameText.isAscii(name) && of(name) instanceof Written(String text) ? text : name;
+  }
 }

@@ -67,7 +67,7 @@ public final class Explain extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     ExplainRequest.Builder request =
         ExplainRequest.newBuilder()
-            .setName(asciiName())
+            .setName(ALabelForm.orUnchanged(name))
             .setType(type)
             .setClient(address)
             .setRead(reading.message());
@@ -85,10 +85,5 @@ public final class Explain extends ClusterCommand {
   /// it.
   private static Timestamp endOfSecond(Timestamp time) {
     return time.getNanos() == 0 ? time.toBuilder().setNanos(999_999_999).build() : time;
-  }
-
-  /// The name as a browser would query it. If it has no such form, the node reports why.
-  private String asciiName() {
-    return ALabelForm.of(name) instanceof ALabelForm.Written(String ascii) ? ascii : name;
   }
 }

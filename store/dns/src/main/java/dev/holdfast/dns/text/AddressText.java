@@ -26,7 +26,7 @@ final class AddressText {
 
     @Override
     public void print(WireReader in, StringBuilder text) {
-      text.append(' ').append(AddressText.print(in.bytes(size)));
+      text.append(' ').append(AddressText.print(in.address(size)));
     }
   }
 
@@ -34,6 +34,11 @@ final class AddressText {
     return (size == 4 ? PlainRdata.readV4(text) : readV6(text))
         .orElseThrow(() -> new InvalidRecordException(refusal(text, size)))
         .toBytes();
+  }
+
+  /// An address of either family.
+  static Optional<Rdata> read(String text) {
+    return PlainRdata.readV4(text).or(() -> readV6(text));
   }
 
   private static String refusal(String text, int size) {

@@ -72,8 +72,8 @@ final class GatewayFields {
       int type = in.octetAt(TYPE_AT) & TYPE_MASK;
       switch (type) {
         case 0 -> text.append(" .");
-        case 1 -> text.append(' ').append(AddressText.print(in.bytes(4)));
-        case 2 -> text.append(' ').append(AddressText.print(in.bytes(16)));
+        case 1 -> text.append(' ').append(AddressText.print(in.address(4)));
+        case 2 -> text.append(' ').append(AddressText.print(in.address(16)));
         case MAX_TYPE -> host.print(in, text);
         default -> throw new InvalidRecordException("gateway type %d is unknown".formatted(type));
       }

@@ -54,7 +54,7 @@ record ServiceParameters() implements RdataField {
                   ServiceValue.parse(
                       named.value(), new String(string, StandardCharsets.ISO_8859_1)))
               .orElse(string);
-      ServiceValue.print(ServiceKey.value(code), octets);
+      ServiceValue.print(ServiceKey.value(code), new WireReader(Rdata.of(octets)));
       return octets;
     } catch (InvalidRecordException problem) {
       throw new InvalidRecordException("parameter %s: %s".formatted(key, problem.getMessage()));
@@ -73,7 +73,7 @@ record ServiceParameters() implements RdataField {
       }
       last = key;
       parameters.put(key, value);
-      String shown = ServiceValue.print(ServiceKey.value(key), value);
+      String shown = ServiceValue.print(ServiceKey.value(key), in.nested(value));
       text.append(' ').append(ServiceKey.print(key)).append(shown.isEmpty() ? "" : "=");
       text.append(shown);
     }
@@ -251,28 +251,27 @@ record ServiceParameters() implements RdataField {
       return items;
     }
 
-    /// The text of `octets`; empty if the parameter has no value.
+    /// The text of the octets of `in`; empty if the parameter has no value.
     ///
     /// @throws InvalidRecordException if the octets are not a value of this form
-    static String print(ServiceKey.Value value, byte[] octets) {
-      if (octets.length == 0) {
+    static String print(ServiceKey.Value value, WireReader in) {
+      if (in.remaining() == 0) {
         return switch (value) {
           case NONE, OCTETS, SEGMENTS -> "";
           default -> throw new InvalidRecordException("its value is missing");
         };
       }
-      WireReader in = new WireReader(Rdata.of(octets));
       return switch (value) {
         case KEYS -> printKeys(in);
         case ITEMS, SEGMENTS -> string(octets(join(in, ServiceValue::printItem)));
         case NONE -> throw new InvalidRecordException("it takes no value");
         case NUMBER -> printNumber(in);
         case NUMBERS -> join(in, item -> Long.toString(item.number(2)));
-        case IPV4_ADDRESSES -> join(in, item -> AddressText.print(item.bytes(4)));
-        case IPV6_ADDRESSES -> join(in, item -> AddressText.print(item.bytes(16)));
-        case BASE64 -> BinaryFields.base64(octets);
-        case PATH -> printPath(octets);
-        case OCTETS -> string(octets);
+        case IPV4_ADDRESSES -> join(in, item -> AddressText.print(item.address(4)));
+        case IPV6_ADDRESSES -> join(in, item -> AddressText.print(item.address(16)));
+        case BASE64 -> BinaryFields.base64(in.rest());
+        case PATH -> printPath(in.rest());
+        case OCTETS -> string(in.rest());
       };
     }
 

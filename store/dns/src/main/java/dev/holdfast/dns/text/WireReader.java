@@ -9,11 +9,31 @@ import java.util.Arrays;
 /// Reads the octets of one rdata, from the first to the last.
 final class WireReader {
 
+  /// Is told of each name and each address that a field reads.
+  interface Listener {
+    Listener NONE = new Listener() {};
+
+    default void name(DomainName name) {}
+
+    default void address(byte[] address) {}
+  }
+
   private final byte[] octets;
+  private final Listener listener;
   private int next;
 
   WireReader(Rdata rdata) {
+    this(rdata, Listener.NONE);
+  }
+
+  WireReader(Rdata rdata, Listener listener) {
     this.octets = rdata.toWrittenBytes();
+    this.listener = listener;
+  }
+
+  /// A reader of some octets that this one has returned, with the same listener.
+  WireReader nested(byte[] part) {
+    return new WireReader(Rdata.of(part), listener);
   }
 
   int remaining() {
@@ -39,6 +59,13 @@ final class WireReader {
     require(size);
     next += size;
     return Arrays.copyOfRange(octets, next - size, next);
+  }
+
+  /// @param size 4 or 16 octets
+  byte[] address(int size) {
+    byte[] address = bytes(size);
+    listener.address(address);
+    return address;
   }
 
   /// Reads a length octet, and then that many octets.
@@ -69,7 +96,9 @@ final class WireReader {
   ///
   /// @param folded whether its canonical form is in lower case
   byte[] name(boolean folded) {
-    byte[] lower = DomainName.fromWire(octets, next).toWire();
+    DomainName name = DomainName.fromWire(octets, next);
+    listener.name(name);
+    byte[] lower = name.toWire();
     byte[] written = bytes(lower.length);
     if (folded) {
       System.arraycopy(lower, 0, octets, next - lower.length, lower.length);

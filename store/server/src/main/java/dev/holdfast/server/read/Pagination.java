@@ -77,7 +77,9 @@ public record Pagination(int size, Optional<String> after, String request) {
   }
 
   /// @param nextToken empty on the last page
-  public record Filled<M>(List<M> messages, String nextToken) {}
+  /// @param isPartial whether the page has ended at its [ScanLimit]
+  /// @param examined the number of entries that were taken or left out
+  public record Filled<M>(List<M> messages, String nextToken, boolean isPartial, long examined) {}
 
   /// Fills the page from `entries`, which begin after [#after].
   ///
@@ -85,22 +87,34 @@ public record Pagination(int size, Optional<String> after, String request) {
   /// @param message converts an entry, or returns empty to leave it out
   public <T, M extends MessageLite> Filled<M> fill(
       Iterator<T> entries, Function<T, String> key, Function<T, Optional<M>> message) {
+    return fill(entries, key, message, ScanLimit.NONE);
+  }
+
+  /// The same for a filter that may leave out very many entries.
+  public <T, M extends MessageLite> Filled<M> fill(
+      Iterator<T> entries,
+      Function<T, String> key,
+      Function<T, Optional<M>> message,
+      ScanLimit limit) {
     List<M> messages = new ArrayList<>();
     long octets = 0;
+    long skipped = 0;
+    boolean isLate = false;
     T last = null;
     while (entries.hasNext()) {
-      if (messages.size() >= size || octets >= Limits.RESPONSE_OCTETS) {
-        return new Filled<>(messages, token(key.apply(last)));
+      if (isLate || messages.size() >= size || octets >= Limits.RESPONSE_OCTETS) {
+        return new Filled<>(messages, token(key.apply(last)), isLate, messages.size() + skipped);
       }
-      T entry = entries.next();
-      last = entry;
-      Optional<M> wanted = message.apply(entry);
+      last = entries.next();
+      Optional<M> wanted = message.apply(last);
       if (wanted.isPresent()) {
         messages.add(wanted.get());
         octets += wanted.get().getSerializedSize();
+      } else {
+        isLate = limit.isReachedAfter(++skipped);
       }
     }
-    return new Filled<>(messages, "");
+    return new Filled<>(messages, "", false, messages.size() + skipped);
   }
 
   public String token(String last) {

@@ -4,14 +4,18 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The endpoints of some zones in canonical order of names. A name at a zone cut can be in two
 /// zones; the outer zone's comes first.
@@ -59,17 +63,61 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
   private final PriorityQueue<Source> sources =
       new PriorityQueue<>(Comparator.comparing(Source::head, Entry.ORDER));
 
-  private EndpointListing() {}
+  private final EndpointSelection selected;
+  private final Optional<Place> after;
 
+  /// The zones that the listing has not reached, in the order of their apexes.
+  private final Iterator<Zone> laterZones;
+
+  private Optional<Zone> nextZone;
+
+  private EndpointListing(State state, EndpointSelection selected, Optional<Place> after) {
+    this.selected = selected;
+    this.after = after;
+    this.laterZones = zones(state.zones(), selected, after).iterator();
+    this.nextZone = takeZone();
+    openZones();
+  }
+
+  /// The listing ignores the selection's prefix and part of a name. Its caller compares them, and
+  /// so can stop in a long run of names that do not match.
+  ///
   /// @param after the position to continue after; absent for the first page
   static EndpointListing of(State state, EndpointSelection selected, Optional<Place> after) {
-    EndpointListing listing = new EndpointListing();
-    for (Zone zone : state.zones().all()) {
-      if (selected.mayHold(zone.name())) {
-        Source.of(zone.name(), endpoints(zone, selected, after)).ifPresent(listing.sources::add);
-      }
+    return new EndpointListing(state, selected, after);
+  }
+
+  /// The zones around the first name, and then those that begin after it.
+  private static Stream<Zone> zones(Zones all, EndpointSelection selected, Optional<Place> after) {
+    if (selected.zone().isPresent()) {
+      return all.find(selected.zone().get()).stream();
     }
-    return listing;
+    DomainName under = selected.under().orElse(DomainName.ROOT);
+    DomainName first = after.map(Place::owner).filter(it -> it.compareTo(under) > 0).orElse(under);
+    List<Zone> around =
+        IntStream.rangeClosed(0, first.labelCount())
+            .mapToObj(first::ancestor)
+            .flatMap(apex -> all.find(apex).stream())
+            .toList();
+    return Stream.concat(
+        around.stream(),
+        all.byName().tailMap(first, false).values().stream()
+            .takeWhile(zone -> zone.name().isWithin(under)));
+  }
+
+  private Optional<Zone> takeZone() {
+    return laterZones.hasNext() ? Optional.of(laterZones.next()) : Optional.empty();
+  }
+
+  /// Opens each zone when the listing reaches its apex, so that a page does not pay for all zones.
+  private void openZones() {
+    while (nextZone.isPresent()
+        && (sources.isEmpty()
+            || nextZone.get().name().compareTo(sources.peek().head().owner()) <= 0)) {
+      Zone zone = nextZone.get();
+      Source.of(zone.name(), endpoints(zone, selected, after)).ifPresent(sources::add);
+      nextZone = takeZone();
+    }
   }
 
   private static Iterator<Map.Entry<DomainName, Endpoint>> endpoints(
@@ -87,7 +135,6 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
         start.isPresent() ? zone.endpoints().tailMap(start.get(), inclusive) : zone.endpoints();
     return endpoints.entrySet().stream()
         .takeWhile(entry -> selected.under().map(entry.getKey()::isWithin).orElse(true))
-        .filter(entry -> selected.hasName(entry.getKey()))
         .iterator();
   }
 
@@ -114,6 +161,7 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
       throw new NoSuchElementException("the listing is at its end");
     }
     Source.of(source.zone(), source.rest()).ifPresent(sources::add);
+    openZones();
     return source.head();
   }
 }

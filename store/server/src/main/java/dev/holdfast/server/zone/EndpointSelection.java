@@ -3,6 +3,7 @@ package dev.holdfast.server.zone;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.watch.WatchTarget;
@@ -26,9 +27,14 @@ record EndpointSelection(
     return new EndpointSelection(
         optional(field.child("zone"), selection.getZone()),
         optional(field.child("under"), selection.getUnder()),
-        selection.getNamePrefix().toLowerCase(Locale.ROOT),
-        selection.getNamePart().toLowerCase(Locale.ROOT),
+        asStored(selection.getNamePrefix()),
+        asStored(selection.getNamePart()),
         Set.copyOf(names(field.child("names"), selection.getNamesList())));
+  }
+
+  /// Names are stored in lower case and as A-labels, so `Bücher` finds `xn--bcher-kva.example.`.
+  private static String asStored(String part) {
+    return ALabelForm.orUnchanged(part).toLowerCase(Locale.ROOT);
   }
 
   private static List<DomainName> names(Field field, List<String> texts) {
@@ -62,18 +68,11 @@ record EndpointSelection(
                     : new WatchTarget.Prefix(namePrefix)));
   }
 
-  boolean mayHold(DomainName apex) {
-    return zone.map(apex::equals).orElse(true);
-  }
-
   boolean matches(DomainName apex, DomainName owner) {
-    return mayHold(apex)
+    return zone.map(apex::equals).orElse(true)
         && under.map(owner::isWithin).orElse(true)
         && (names.isEmpty() || names.contains(owner))
-        && hasName(owner);
-  }
-
-  boolean hasName(DomainName owner) {
-    return owner.beginsWith(namePrefix) && owner.contains(namePart);
+        && owner.beginsWith(namePrefix)
+        && owner.contains(namePart);
   }
 }

@@ -29,6 +29,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
+import dev.holdfast.server.read.ScanLimit;
 import dev.holdfast.server.read.WatchStarter;
 import dev.holdfast.server.translation.control.FreezeMessages;
 import dev.holdfast.server.translation.zone.ClientViews;
@@ -45,7 +46,6 @@ import dev.holdfast.v1.GiveBackRequest;
 import dev.holdfast.v1.GiveBackResponse;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.ListRecordSetsResponse;
-import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RecordSetServiceGrpc;
@@ -161,37 +161,11 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
   @Override
   public void listRecordSets(
       ListRecordSetsRequest request, StreamObserver<ListRecordSetsResponse> observer) {
-    EndpointSelection selected = EndpointSelection.of(request.getSelection());
-    Predicate<RecordType> types = RecordSetRequests.types(request.getTypesList());
-    boolean anyType = request.getTypesCount() == 0;
-    Pagination page = Pagination.of(request);
-    Optional<EndpointListing.Place> after = page.afterAs(EndpointListing.Place::parse);
+    RecordSetSearch search = new RecordSetSearch(request);
     ReadState moment = reads.at(request.getRead());
-    var filled =
-        page.fill(
-            EndpointListing.of(moment.state(), selected.checkedAgainst(moment.state()), after),
-            entry -> entry.place().toString(),
-            entry -> listed(entry, selected, types, anyType));
     observer.onNext(
-        ListRecordSetsResponse.newBuilder()
-            .setHeader(headers.of(moment))
-            .addAllEndpoints(filled.messages())
-            .setNextPageToken(filled.nextToken())
-            .build());
+        search.page(moment, ScanLimit.ofThisCall()).setHeader(headers.of(moment)).build());
     observer.onCompleted();
-  }
-
-  private static Optional<LiveEndpoint> listed(
-      EndpointListing.Entry entry,
-      EndpointSelection selected,
-      Predicate<RecordType> types,
-      boolean anyType) {
-    if (entry.endpoint().isRetired() || !selected.matches(entry.zone(), entry.owner())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-            EndpointMessages.live(entry.zone(), entry.owner(), entry.endpoint().live(), types))
-        .filter(message -> anyType || message.getRecordSetsCount() > 0);
   }
 
   @Override

@@ -56,6 +56,7 @@ class LimitsPageTest {
         row(
             Limits.PAGE_SIZE_MAX,
             "entries in one page of a list (%d by default)".formatted(Limits.PAGE_SIZE_DEFAULT)),
+        row(Limits.SCAN_TIME.toMillis(), "milliseconds that a node searches for one page of names"),
         row(Limits.OVERRIDES_PER_CALL, "overrides that a change names"),
         row(Limits.RULES_PER_OVERRIDE, "guards that an override names"),
         row(Limits.OVERRIDE_USES, "uses of an override"),
