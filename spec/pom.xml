@@ -66,6 +66,9 @@
   <build>
     <resources>
       <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <targetPath>dev/holdfast/spec/tla</targetPath>
         <directory>tla</directory>
       </resource>

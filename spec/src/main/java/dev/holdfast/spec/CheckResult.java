@@ -6,13 +6,13 @@ import java.util.Optional;
 /// The result of one check.
 ///
 /// @param distinctStates the number of states that TLC had found when it stopped
-/// @param unexpectedRun the output of TLC, which is kept only if the result is not the expected one
+/// @param brokenRun the output of TLC, which is kept only if it has a counterexample
 public record CheckResult(
     Check check,
     long distinctStates,
     Duration elapsed,
     CheckOutcome verdict,
-    Optional<CheckRun.Outcome> unexpectedRun) {
+    Optional<CheckRun.Outcome> brokenRun) {
 
   public boolean isAsExpected() {
     return verdict instanceof CheckOutcome.AsExpected;

@@ -90,7 +90,7 @@ public final class Checker {
             outcome.report().distinctStates(),
             outcome.elapsed(),
             verdict,
-            verdict instanceof CheckOutcome.AsExpected ? Optional.empty() : Optional.of(outcome));
+            outcome.found() instanceof TlcResult.Broke ? Optional.of(outcome) : Optional.empty());
     notify(() -> listener.finished(result));
     return result;
   }

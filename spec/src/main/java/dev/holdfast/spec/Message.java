@@ -8,7 +8,6 @@ import java.util.List;
 public record Message(int code, boolean isError, List<String> lines) {
 
   // The codes that are used here; TLC has some two hundred.
-  static final int INVARIANT_BROKEN_INITIALLY = 2107;
   static final int INVARIANT_BROKEN = 2110;
   static final int STEP_PROPERTY_BROKEN = 2112;
   static final int LIVENESS_BROKEN = 2116;
@@ -17,6 +16,9 @@ public record Message(int code, boolean isError, List<String> lines) {
   static final int STATES = 2199;
   static final int LIVENESS_WITH_SYMMETRY = 2279;
   static final int ACTION_COVERAGE = 2772;
+
+  /// An initial state that breaks an invariant, which is a counterexample without steps.
+  public static final int INVARIANT_BROKEN_INITIALLY = 2107;
 
   /// A state of a counterexample.
   public static final int TRACE_STATE = 2217;

@@ -109,8 +109,10 @@ public record Model(String name, String configuration, Map<String, String> modul
   }
 
   Optional<ModuleFamily> family() {
-    return ModuleFamily.of(
-        check().module(),
-        module -> Optional.ofNullable(modules.get(module)).or(() -> Resources.module(module)));
+    return ModuleFamily.of(check().module(), this::source);
+  }
+
+  Optional<String> source(String module) {
+    return Optional.ofNullable(modules.get(module)).or(() -> Resources.module(module));
   }
 }

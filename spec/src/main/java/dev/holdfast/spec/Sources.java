@@ -1,14 +1,21 @@
 package dev.holdfast.spec;
 
+import dev.holdfast.spec.replay.Definition;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Reads the comments in modules and models.
 public final class Sources {
 
-  private static final String COMMENT_LINES = "((?:^\\(\\*.*\\*\\)\\n)+)";
+  private static final Pattern COMMENT_LINE =
+      Pattern.compile("\\(\\*+(.*?)\\*+\\)\\s*|\\\\\\*(.*)");
 
   private Sources() {}
 
@@ -31,25 +38,47 @@ public final class Sources {
   }
 
   /// The comment above a definition in `module` or a related module; empty if there is none.
-  public static String comment(String module, String definition) {
-    Pattern commented =
-        Pattern.compile(
-            COMMENT_LINES + Pattern.quote(definition) + "(?:\\(.*\\))? +==", Pattern.MULTILINE);
+  static String comment(String module, String definition) {
+    Pattern defined = Pattern.compile(Pattern.quote(definition) + "(?:\\(.*\\))? +==.*");
     return ModuleFamily.of(module).stream()
         .flatMap(family -> family.sources().values().stream())
-        .map(commented::matcher)
-        .filter(Matcher::find)
-        .map(match -> plain(match.group(1)))
+        .map(source -> source.lines().toList())
+        .flatMap(lines ->
+            IntStream.range(0, lines.size())
+                .filter(i -> defined.matcher(lines.get(i)).matches())
+                .mapToObj(i -> commentAbove(lines, i)))
+        .filter(comment -> !comment.isEmpty())
         .findFirst()
         .orElse("");
   }
 
-  private static String plain(String comment) {
-    return comment
-        .lines()
-        .map(line -> line.substring(2, line.length() - 2).strip())
-        .filter(line -> !line.matches("\\**"))
-        .collect(Collectors.joining(" "))
-        .replaceAll("\\s+", " ");
+  /// The comment above a definition of a model; empty if there is none.
+  public static String comment(Model model, Definition definition) {
+    List<String> lines = lines(model, definition.module());
+    return lines.isEmpty() ? "" : commentAbove(lines, definition.firstLine() - 1);
+  }
+
+  /// A definition of a model as it is written; empty if it belongs to a module of TLC.
+  public static String text(Model model, Definition definition) {
+    return lines(model, definition.module()).stream()
+        .limit(definition.lastLine())
+        .skip(definition.firstLine() - 1L)
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static List<String> lines(Model model, String module) {
+    return model.source(module).orElse("").lines().toList();
+  }
+
+  private static String commentAbove(List<String> lines, int index) {
+    Deque<String> comment = new ArrayDeque<>();
+    for (String line : lines.subList(0, index).reversed()) {
+      Matcher text = COMMENT_LINE.matcher(line);
+      if (!text.matches()) {
+        break;
+      }
+      comment.addFirst(Objects.requireNonNullElse(text.group(1), text.group(2)));
+    }
+    return String.join(" ", comment).replaceAll("\\s+", " ").strip();
   }
 }

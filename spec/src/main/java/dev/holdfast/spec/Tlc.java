@@ -1,5 +1,6 @@
 package dev.holdfast.spec;
 
+import dev.holdfast.spec.replay.Replay;
 import java.nio.file.Path;
 import java.time.Duration;
 import tlc2.TLC;
@@ -38,7 +39,9 @@ final class Tlc {
       if (result == EC.NO_ERROR) {
         counter.print(TLCGlobals.mainChecker.tool);
       }
-      return EC.ExitStatus.errorConstantToExitStatus(result);
+      int exitCode = EC.ExitStatus.errorConstantToExitStatus(result);
+      Replay.print(exitCode, () -> TLCGlobals.mainChecker.tool);
+      return exitCode;
     } finally {
       progress.interrupt();
     }

@@ -70,6 +70,7 @@ final class TlcStatics {
     TLCGlobals.mainChecker = null;
     TLCGlobals.simulator = null;
     OutputCollector.setTrace(new ArrayList<>());
+    OutputCollector.setInitialState(null);
     ((List<?>) field(OutputCollector.class, "allMessages").get(null)).clear();
     removeBeans();
   }

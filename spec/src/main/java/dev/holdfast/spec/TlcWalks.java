@@ -1,5 +1,6 @@
 package dev.holdfast.spec;
 
+import dev.holdfast.spec.replay.Replay;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.output.MP;
+import tlc2.tool.ITool;
 import tlc2.tool.Simulator;
 import tlc2.tool.liveness.NoOpLiveCheck;
 import tlc2.util.FP64;
@@ -65,7 +67,17 @@ final class TlcWalks {
       MP.printTLCRuntimeException(problem);
       result = problem.errorCode;
     }
-    return EC.ExitStatus.errorConstantToExitStatus(result);
+    int exitCode = EC.ExitStatus.errorConstantToExitStatus(result);
+    Replay.print(exitCode, TlcWalks::tool);
+    return exitCode;
+  }
+
+  private static ITool tool() {
+    try {
+      return (ITool) field(TLCGlobals.simulator, "tool").get(TLCGlobals.simulator);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this TLC has another simulator", e);
+    }
   }
 
   private static int walk(Simulator simulator, Duration time) throws Exception {

@@ -1,10 +1,8 @@
 package dev.holdfast.chaos.report;
 
 import dev.holdfast.contract.Plural;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.holdfast.spec.page.Document;
+import dev.holdfast.spec.page.Markup;
 import java.util.List;
 import java.util.Locale;
 
@@ -25,32 +23,16 @@ public final class Page {
   }
 
   private String write() {
-    html.add("<!DOCTYPE html>")
-        .add("<html lang='en'>")
-        .add("<head>")
-        .add("<meta charset='utf-8'>")
-        .add("<meta name='viewport' content='width=device-width, initial-scale=1'>")
-        .element("title", "", "Holdfast under faults: " + report.conclusion())
-        .add("<style>")
-        .add(style())
-        .add("</style>")
-        .add("</head>")
-        .add("<body>");
     head();
     html.add("<figure>").add(Timeline.svg(report)).add("</figure>");
     checks();
     windows();
     faults();
     leftOut();
-    return html.add("</body>").add("</html>").toString();
-  }
-
-  private static String style() {
-    try (InputStream in = Page.class.getResourceAsStream(STYLE)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException problem) {
-      throw new UncheckedIOException(problem);
-    }
+    return Document.of(
+        "Holdfast under faults: " + report.conclusion(),
+        Document.resource(Page.class, STYLE),
+        html);
   }
 
   private void head() {

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.report;
 
+import dev.holdfast.spec.page.Markup;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.report;
 
+import dev.holdfast.spec.page.Lanes;
+import dev.holdfast.spec.page.Markup;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,6 +12,7 @@ final class Timeline {
   private static final double WIDTH = 1080;
   private static final double LEFT = 178;
   private static final double RIGHT = 72;
+  private static final double BAR = 11;
   private static final double STRIP = 34;
   private static final double TALL_STRIP = 52;
   private static final double GAP = 9;
@@ -34,9 +37,7 @@ final class Timeline {
 
   private String draw() {
     heading("Injected faults", List.of());
-    Lanes lanes = new Lanes(axis, y, report.faults());
-    lanes.draw(body);
-    y = lanes.bottom();
+    faults();
     heading(
         "Client requests per second",
         List.of(new Key("done", "answered"), new Key("failed", "not")));
@@ -71,6 +72,29 @@ final class Timeline {
             "<tspan class='key %s' dx='14'>\u25a0</tspan><tspan class='tick' dx='4'>%s</tspan>"
                 .formatted(key.style(), key.words())));
     body.add("<text class='heading' x='%.1f' y='%.1f'>%s%s</text>", LEFT, y - 10, text, legend);
+  }
+
+  /// One lane for each kind of fault, in the order of their first occurrence.
+  private void faults() {
+    List<FaultBar> faults = report.faults().stream().filter(FaultBar::happened).toList();
+    Lanes lanes = new Lanes(y, BAR, faults.stream().map(FaultBar::name).toList());
+    lanes.drawNames(body, axis.left());
+    for (FaultBar fault : faults) {
+      lanes.drawBar(
+          body,
+          fault.name(),
+          axis.x(fault.from()),
+          axis.x(fault.until()),
+          fault.trouble().isEmpty() ? "fault" : "fault trouble",
+          "%d. %s: %s, %.1f s to %.1f s"
+              .formatted(
+                  fault.number(),
+                  fault.words(),
+                  fault.where(),
+                  fault.from().toMillis() / 1e3,
+                  fault.until().toMillis() / 1e3));
+    }
+    y = lanes.bottom();
   }
 
   private void throughput(WorkSeries work) {

@@ -7,12 +7,12 @@ import dev.holdfast.spec.CheckRun;
 import dev.holdfast.spec.Expectation;
 import dev.holdfast.spec.Exploration;
 import dev.holdfast.spec.Message;
+import dev.holdfast.spec.Model;
 import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcPool;
 import dev.holdfast.spec.TlcReport;
 import dev.holdfast.spec.TlcResult;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /// Runs TLC to find a counterexample, and describes it.
@@ -41,78 +41,49 @@ public final class CounterexampleFinder {
               "%s has no counterexample, because all its properties hold."
                   .formatted(check.configuration()));
       case TlcResult.Failed(String problem) -> new CounterexampleText.Missing(problem);
-      case TlcResult.Broke(Breach breach) ->
-          describe(check, Sources.about(check.configuration()), breach, outcome.report());
+      case TlcResult.Broke _ -> describe(check, Sources.about(check.configuration()), outcome);
     };
   }
 
-  /// The counterexample that made a result unexpected; empty if TLC has found none.
-  public static Optional<CounterexampleText.Found> unexpected(CheckResult result) {
-    return result
-        .unexpectedRun()
-        .flatMap(run ->
-            run.found() instanceof TlcResult.Broke(Breach breach)
-                ? Optional.of(
-                    describe(
-                        result.check(),
-                        "These steps lead to the unexpected result.",
-                        breach,
-                        run.report()))
-                : Optional.empty());
+  /// The counterexample of a result that has a [CheckResult#brokenRun].
+  public static CounterexampleText.Found describe(CheckResult result) {
+    return describe(
+        result.check(),
+        result.isAsExpected()
+            ? Sources.about(result.check().configuration())
+            : "These steps lead to the unexpected result.",
+        result.brokenRun().orElseThrow());
   }
 
   /// What the walks through a model have found. If TLC has failed in a walk, the text has the steps
   /// up to that failure.
-  public static String describe(Exploration.Result result) {
-    Check check = result.model().check();
+  public static CounterexampleText describe(Exploration.Result result) {
     TlcReport report = result.outcome().report();
     return switch (result.outcome().found()) {
-      case TlcResult.Held() -> "";
-      case TlcResult.Broke(Breach breach) ->
-          describe(check, "These steps break a property.", breach, report).text();
+      case TlcResult.Held() -> new CounterexampleText.Missing("No walk broke a property.");
+      case TlcResult.Broke(Breach breach) -> describe(result.model(), breach, report);
       case TlcResult.Failed(String problem) ->
           report.messages(Message.TRACE_STATE).findAny().isEmpty()
-              ? problem + "\n"
-              : describe(check, "These steps lead to a failure.", report, problem).text();
+              ? new CounterexampleText.Missing(problem)
+              : new Counterexample(result.model(), "These steps lead to a failure.", report)
+                  .failed(problem);
     };
   }
 
-  /// The counterexample of a finished run.
-  ///
-  /// @param about what the configuration shows
-  public static CounterexampleText.Found describe(
-      Check check, String about, Breach breach, TlcReport report) {
-    return describe(check, about, report, verdict(check, breach));
+  /// The counterexample of a model in which all properties should hold.
+  public static CounterexampleText.Found describe(Model model, Breach breach, TlcReport report) {
+    return new Counterexample(model, "These steps break a property.", report).broken(breach);
   }
 
   private static CounterexampleText.Found describe(
-      Check check, String about, TlcReport report, String verdict) {
-    Trace trace = TraceReader.read(report);
-    return new CounterexampleText.Found(
-        check.configuration(),
-        check.module(),
-        about,
-        trace.steps(),
-        forEver(trace.ending()) + verdict);
-  }
-
-  /// Steps are counted from 1, and state 1 is the one before the first step.
-  private static String forEver(Trace.Ending ending) {
-    return switch (ending) {
-      case Trace.Ending.Stops() -> "";
-      case Trace.Ending.Stays() -> "The run stays in this state for ever. ";
-      case Trace.Ending.Returns(int state) ->
-          "The steps from %d on repeat for ever. ".formatted(state);
-    };
-  }
-
-  private static String verdict(Check check, Breach breach) {
-    String why = Sources.comment(check.module(), breach.property());
-    String verdict =
-        check.expected() instanceof Expectation.Reaches(String goal)
-                && goal.equals(breach.property())
-            ? "Reached: " + (why.isEmpty() ? Sources.summary(check.configuration()) : why)
-            : "Broken: %s. %s".formatted(breach.property(), why);
-    return verdict.strip();
+      Check check, String about, CheckRun.Outcome outcome) {
+    Breach breach = ((TlcResult.Broke) outcome.found()).breach();
+    Counterexample counterexample =
+        new Counterexample(
+            Model.builtIn(check.configuration()).orElseThrow(), about, outcome.report());
+    return check.expected() instanceof Expectation.Reaches(String goal)
+            && goal.equals(breach.property())
+        ? counterexample.reached(goal)
+        : counterexample.broken(breach);
   }
 }

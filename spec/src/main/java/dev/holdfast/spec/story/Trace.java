@@ -1,7 +1,7 @@
 package dev.holdfast.spec.story;
 
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A counterexample.
 ///
@@ -24,9 +24,12 @@ record Trace(List<TraceState> states, Ending ending) {
     record Returns(int state) implements Ending {}
   }
 
-  List<Step> steps() {
-    return IntStream.range(1, states.size())
-        .mapToObj(i -> new Step(states.get(i - 1), states.get(i)))
-        .toList();
+  /// The state after each step. The last step of a loop leads to an earlier state.
+  List<TraceState> successors() {
+    Stream<TraceState> closing =
+        ending instanceof Ending.Returns(int state)
+            ? Stream.of(new TraceState("Next", states.get(state - 1).variables()))
+            : Stream.empty();
+    return Stream.concat(states.stream().skip(1), closing).toList();
   }
 }

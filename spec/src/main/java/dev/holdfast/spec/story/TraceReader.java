@@ -3,11 +3,11 @@ package dev.holdfast.spec.story;
 import dev.holdfast.spec.Message;
 import dev.holdfast.spec.TlcReport;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds the counterexample in TLC's output.
 final class TraceReader {
@@ -21,11 +21,14 @@ final class TraceReader {
   private TraceReader() {}
 
   static Trace read(TlcReport report) {
-    List<TraceState> states = report.messages(Message.TRACE_STATE).map(TraceReader::state).toList();
-    return new Trace(states, ending(report));
+    Stream<TraceState> initial =
+        report.messages(Message.INVARIANT_BROKEN_INITIALLY).limit(1).map(it -> state("Init", it));
+    Stream<TraceState> reached =
+        report.messages(Message.TRACE_STATE).map(it -> state(head(it).group(2), it));
+    return new Trace(Stream.concat(initial, reached).toList(), ending(report));
   }
 
-  private static TraceState state(Message message) {
+  private static TraceState state(String action, Message message) {
     String[] parts = NEXT_VARIABLE.split(String.join("\n", message.lines()));
     Map<String, Value> variables = new LinkedHashMap<>();
     for (int i = 1; i < parts.length; i++) {
@@ -35,7 +38,7 @@ final class TraceReader {
       }
       variables.put(variable.group(1), ValueParser.parse(variable.group(2)));
     }
-    return new TraceState(head(message).group(2), variables);
+    return new TraceState(action, variables);
   }
 
   private static Trace.Ending ending(TlcReport report) {

@@ -1,13 +1,14 @@
 package dev.holdfast.spec.story;
 
+import com.google.gson.JsonElement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The kinds of TLA+ values that the modules use.
-sealed interface Value {
+/// A value of a variable or an argument: the kinds of TLA+ values that the modules use.
+public sealed interface Value {
 
   /// A number, a string, a model value or a truth value.
   record Atom(String text) implements Value {
@@ -53,7 +54,26 @@ sealed interface Value {
     }
   }
 
+  /// The empty function, which also stands for a part that does not exist.
   Value NOTHING = new Tuple(List.of());
+
+  /// A value of a recorded trace.
+  static Value of(JsonElement json) {
+    if (json.isJsonObject() && !json.getAsJsonObject().isEmpty()) {
+      Map<String, Value> members = new LinkedHashMap<>();
+      json.getAsJsonObject().asMap().forEach((name, member) -> members.put(name, of(member)));
+      return new Mapping(members);
+    }
+    if (json.isJsonArray()) {
+      return new Tuple(json.getAsJsonArray().asList().stream().map(Value::of).toList());
+    }
+    return json.isJsonPrimitive() ? new Atom(json.getAsString()) : NOTHING;
+  }
+
+  /// The value as the state of a variable.
+  default String shown() {
+    return equals(NOTHING) ? "nothing" : toString();
+  }
 
   /// The parts of this value by key: entries of a mapping, or elements of a tuple, from 1 on.
   default Map<String, Value> parts() {

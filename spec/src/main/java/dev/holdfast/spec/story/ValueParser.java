@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 final class ValueParser {
 
   private static final Pattern TOKEN =
-      Pattern.compile("\"[^\"]*\"|-?\\w+(?:\\.\\.-?\\w+)?|<<|>>|:>|@@|\\|->|[\\[\\](){},]");
+      Pattern.compile(
+          "\"(?:[^\"\\\\]++|\\\\.)*+\"|-?\\w+(?:\\.\\.-?\\w+)?|<<|>>|:>|@@|\\|->|[\\[\\](){},]");
 
   private final List<String> tokens;
   private int next;
@@ -29,6 +30,15 @@ final class ValueParser {
     return value;
   }
 
+  /// An argument can be a set that TLC prints as an expression, such as `SUBSET Nat`.
+  static Value parseOrKeep(String text) {
+    try {
+      return parse(text);
+    } catch (IllegalArgumentException _) {
+      return new Value.Atom(text);
+    }
+  }
+
   private Value value() {
     String token = take();
     return switch (token) {
@@ -36,8 +46,13 @@ final class ValueParser {
       case "<<" -> new Value.Tuple(list(">>"));
       case "[" -> new Value.Mapping(entries("|->", ",", "]"));
       case "(" -> new Value.Mapping(entries(":>", "@@", ")"));
-      default -> new Value.Atom(token.replace("\"", ""));
+      default -> new Value.Atom(token.startsWith("\"") ? unquoted(token) : token);
     };
+  }
+
+  /// A line break or a tab stays an escape sequence, so that a value is one line.
+  private static String unquoted(String string) {
+    return string.substring(1, string.length() - 1).replaceAll("\\\\([\"\\\\])", "$1");
   }
 
   private List<Value> list(String end) {

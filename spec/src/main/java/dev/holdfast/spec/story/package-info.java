@@ -1,7 +1,9 @@
-/// Shows counterexamples step by step: the action, and the variables that it changed.
+/// Shows a counterexample or a recorded trace step by step, as text or as an HTML page.
 ///
-/// [CounterexampleFinder] runs TLC, and [TraceReader] reads the states. The reason why a property
-/// matters is quoted from the comment above its definition.
+/// A [Story] has the steps. [CounterexampleFinder] runs TLC, and [Counterexample] makes a story of
+/// its output, with the comments of the actions and of the broken property. [StoryPage] draws any
+/// story.
 ///
-/// Invariant: every step of TLC is shown, in order, with every changed variable.
+/// Invariant: every step is shown, in order, with every changed variable. Where a page shortens a
+/// value or a list, it shows that it does.
 package dev.holdfast.spec.story;

@@ -13,7 +13,7 @@ class CounterexampleIT {
 
   @Test
   void showsTheIncidentFromTheFirstPlanToTheWedge() throws Exception {
-    assertThat(find("Incident").steps())
+    assertThat(find("Incident").story().steps())
         .extracting(Step::action)
         .startsWith("Propose")
         .endsWith("Reject");
@@ -23,9 +23,9 @@ class CounterexampleIT {
   void showsTheChangesOfEachStepAndTheBrokenProperty() throws Exception {
     assertThat(find("PlanEnactCleanUp_bug_one_step").text())
         .startsWith("PlanEnactCleanUp_bug_one_step: If comparing and writing are two steps")
-        .contains("  1. OpenPlan. A planner opens a plan and gets the next generation.\n")
+        .contains("  1. OpenPlan(p = P). A planner opens a plan and gets the next generation.\n")
         .contains("       lastGeneration 0 → 1\n")
-        .endsWith(
+        .contains(
             "Broken: ForwardOnly. Promise 1 is that a name never goes back to an older"
                 + " generation, even after the name or its zone was deleted.\n");
   }

@@ -3,6 +3,7 @@ package dev.holdfast.spec.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -14,24 +15,29 @@ class StepTest {
   @Test
   void showsAChangeWithItsPlace() {
     Step step =
-        new Step(
-            BEFORE, state("endpoints", "(e1 :> [live |-> 2, history |-> <<1>>])", "owed", "{e1}"));
-    assertThat(step.changes())
+        step(BEFORE, state("endpoints", "(e1 :> [live |-> 2, history |-> <<1>>])", "owed", "{e1}"));
+    assertThat(step.changeLines())
         .containsExactly(
             "endpoints.e1.live 1 → 2", "endpoints.e1.history nothing → <1>", "owed {} → {e1}");
   }
 
   @Test
   void showsAddedAndRemovedValuesWhole() {
-    Step gone = new Step(BEFORE, state("endpoints", "<<>>", "owed", "{}"));
-    assertThat(gone.changes()).containsExactly("endpoints.e1 (live 1, history <>) → nothing");
-    Step come = new Step(gone.after(), BEFORE);
-    assertThat(come.changes()).containsExactly("endpoints.e1 nothing → (live 1, history <>)");
+    TraceState empty = state("endpoints", "<<>>", "owed", "{}");
+    Step gone = step(BEFORE, empty);
+    assertThat(gone.changeLines()).containsExactly("endpoints.e1 (live 1, history <>) → nothing");
+    Step come = step(empty, BEFORE);
+    assertThat(come.changeLines()).containsExactly("endpoints.e1 nothing → (live 1, history <>)");
   }
 
   @Test
   void showsNothingIfNothingChanged() {
-    assertThat(new Step(BEFORE, BEFORE).changes()).isEmpty();
+    assertThat(step(BEFORE, BEFORE).changeLines()).isEmpty();
+  }
+
+  private static Step step(TraceState before, TraceState after) {
+    List<Change> changes = new RunningState(before.places()).replace(after.places());
+    return new Step("planner", after.action(), Map.of(), "", Step.Status.JUDGED, changes);
   }
 
   private static TraceState state(String... namesAndValues) {

@@ -10,6 +10,7 @@ import dev.holdfast.spec.CheckRun;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.TlcResult;
 import dev.holdfast.spec.story.CounterexampleFinder;
+import dev.holdfast.spec.story.CounterexampleText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,7 +28,11 @@ final class OwnCheck {
 
   /// @param name of a configuration, or of a file with one
   static ExitCode run(
-      String name, Map<String, String> constants, PrintWriter out, Progress progress)
+      String name,
+      Map<String, String> constants,
+      PrintWriter out,
+      Progress progress,
+      Picture picture)
       throws IOException, InterruptedException {
     Model model = with(model(name), constants);
     model
@@ -41,10 +46,12 @@ final class OwnCheck {
     out.print(
         switch (outcome.found()) {
           case TlcResult.Held() -> held(model, outcome);
-          case TlcResult.Broke(Breach breach) ->
-              CounterexampleFinder.describe(
-                      model.check(), "These steps break a property.", breach, outcome.report())
-                  .text();
+          case TlcResult.Broke(Breach breach) -> {
+            CounterexampleText.Found found =
+                CounterexampleFinder.describe(model, breach, outcome.report());
+            picture.offer(found::story);
+            yield found.text();
+          }
           case TlcResult.Failed(String problem) -> throw CommandException.refused(problem);
         });
     out.flush();

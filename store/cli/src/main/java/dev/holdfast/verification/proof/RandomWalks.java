@@ -5,6 +5,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.spec.Exploration;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.story.CounterexampleFinder;
+import dev.holdfast.spec.story.CounterexampleText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Runs `holdfast check --explore`, and prints each finding with the command that repeats it.
-record RandomWalks(Duration time, long seed, PrintWriter out) {
+record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
 
   /// Explores configurations of the specification.
   ExitCode run(List<Model> models) throws InterruptedException {
@@ -63,8 +64,16 @@ record RandomWalks(Duration time, long seed, PrintWriter out) {
   }
 
   private String finding(Exploration.Result result, String arguments) {
+    String steps =
+        switch (CounterexampleFinder.describe(result)) {
+          case CounterexampleText.Found found -> {
+            picture.offer(found::story);
+            yield found.text();
+          }
+          case CounterexampleText.Missing(String why) -> why + "\n";
+        };
     return "\n%s\nTo repeat this: holdfast check %s --explore %s --seed %d\n\n"
-        .formatted(CounterexampleFinder.describe(result), arguments, Durations.print(time), seed);
+        .formatted(steps, arguments, Durations.print(time), seed);
   }
 
   private static String conclusion(List<Exploration.Result> results, int models) {

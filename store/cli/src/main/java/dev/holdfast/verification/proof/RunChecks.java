@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Spec;
       "  holdfast check --export my-spec",
       "  holdfast check my-spec/Core.cfg",
       "  holdfast check --trace Incident",
+      "  holdfast check Incident_empty --html outage.html",
       "  holdfast check --trace-file holdfast-data/node-1/trace.jsonl",
       "  holdfast check --trace-file holdfast-data/node-*/trace.jsonl"
     })
@@ -114,6 +116,15 @@ public final class RunChecks implements Callable<Integer> {
   private List<Path> traceFiles = List.of();
 
   @Option(
+      names = "--html",
+      paramLabel = "FILE",
+      description =
+          "Also draw the counterexample, or the trace of --trace-file, as one HTML page that needs no network."
+              + " If several configurations have a counterexample, the page shows the first unexpected one, or else the first."
+              + " If none has one, FILE is not written. The exit code stays that of the check.")
+  private Optional<Path> html = Optional.empty();
+
+  @Option(
       names = "--set",
       paramLabel = "CONSTANT=VALUE",
       description =
@@ -151,7 +162,10 @@ public final class RunChecks implements Callable<Integer> {
         name = Optional.of(CheckArgument.resolve(name.get()));
       }
       refuseCombinations();
-      return answer().code();
+      Picture picture = new Picture(html, traceFiles);
+      ExitCode result = answer(picture);
+      picture.finish(spec.commandLine().getOut());
+      return result.code();
     } catch (CheckException problem) {
       throw CommandException.refused(problem.getMessage());
     }
@@ -171,6 +185,11 @@ public final class RunChecks implements Callable<Integer> {
           "%s and --explore cannot be combined. Give only one of them."
               .formatted(given.getFirst()));
     }
+    if (html.isPresent() && (list || export.isPresent())) {
+      throw CommandException.usage(
+          "%s checks nothing, so --html has nothing to draw. Try 'holdfast check Incident_empty --html outage.html'."
+              .formatted(given.getFirst()));
+    }
     if (seed.isPresent() && explore.isEmpty()) {
       throw CommandException.usage(
           "--seed needs --explore, as in 'holdfast check --explore 10m --seed 1'.");
@@ -188,7 +207,7 @@ public final class RunChecks implements Callable<Integer> {
     }
   }
 
-  private ExitCode answer() throws IOException, InterruptedException {
+  private ExitCode answer(Picture picture) throws IOException, InterruptedException {
     if (export.isPresent()) {
       print(
           "Wrote %d files. To check one of them: holdfast check %s\n"
@@ -196,10 +215,10 @@ public final class RunChecks implements Callable<Integer> {
       return ExitCode.DONE;
     }
     if (!traceFiles.isEmpty()) {
-      return TraceReportText.print(traceFiles, spec.commandLine().getOut());
+      return TraceReportText.print(traceFiles, spec.commandLine().getOut(), picture);
     }
     if (trace.isPresent()) {
-      return printCounterexample(current(CheckArgument.resolve(trace.get())));
+      return printCounterexample(current(CheckArgument.resolve(trace.get())), picture);
     }
     name = name.map(this::current);
     boolean isOne = !list && !thorough && !all;
@@ -207,24 +226,27 @@ public final class RunChecks implements Callable<Integer> {
         !constants.isEmpty() || (isOne && name.filter(CheckArgument::isUnlisted).isPresent());
     Extent extent = all ? Extent.ALL : thorough ? Extent.THOROUGH : Extent.DEFAULT;
     if (explore.isPresent()) {
-      return explore(isOwn, isOne && name.isEmpty() ? Extent.ALL : extent);
+      return explore(isOwn, isOne && name.isEmpty() ? Extent.ALL : extent, picture);
     }
     if (isOwn) {
-      return OwnCheck.run(name.orElseThrow(), constants, spec.commandLine().getOut(), progress());
+      return OwnCheck.run(
+          name.orElseThrow(), constants, spec.commandLine().getOut(), progress(), picture);
     }
     if (list) {
       print(CheckTable.list(select(Extent.ALL)));
       return ExitCode.DONE;
     }
-    return check(select(extent));
+    return check(select(extent), picture);
   }
 
-  private ExitCode explore(boolean isOwn, Extent extent) throws IOException, InterruptedException {
+  private ExitCode explore(boolean isOwn, Extent extent, Picture picture)
+      throws IOException, InterruptedException {
     RandomWalks walks =
         new RandomWalks(
             explore.orElseThrow(),
             seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(Long.MAX_VALUE)),
-            spec.commandLine().getOut());
+            spec.commandLine().getOut(),
+            picture);
     if (isOwn) {
       Model higher = OwnCheck.model(name.orElseThrow()).withHigherBounds();
       return walks.run(name.orElseThrow(), OwnCheck.with(higher, constants), constants);
@@ -271,14 +293,22 @@ public final class RunChecks implements Callable<Integer> {
     return checks;
   }
 
-  private ExitCode check(List<Check> checks) throws InterruptedException {
+  private ExitCode check(List<Check> checks, Picture picture) throws InterruptedException {
     CheckTable table = new CheckTable(checks);
     print(table.heading());
     List<CheckResult> results =
         Checker.run(
             checks, new CheckProgress(progress(), checks, result -> print(table.row(result))));
-    for (CheckResult result : results) {
-      CounterexampleFinder.unexpected(result).ifPresent(found -> print("\n" + found.text()));
+    List<CheckResult> broken =
+        results.stream()
+            .filter(result -> result.brokenRun().isPresent())
+            .sorted(Comparator.comparing(CheckResult::isAsExpected))
+            .toList();
+    for (CheckResult result : broken) {
+      picture.offer(() -> CounterexampleFinder.describe(result).story());
+      if (!result.isAsExpected()) {
+        print("\n" + CounterexampleFinder.describe(result).text());
+      }
     }
     print("\n" + CheckTable.conclusion(results) + leftOut(checks.size()));
     return results.stream().allMatch(CheckResult::isAsExpected) ? ExitCode.DONE : ExitCode.REFUSED;
@@ -306,7 +336,7 @@ public final class RunChecks implements Callable<Integer> {
         .toString();
   }
 
-  private ExitCode printCounterexample(String name) throws InterruptedException {
+  private ExitCode printCounterexample(String name, Picture picture) throws InterruptedException {
     if (Checks.matching(name).isEmpty()) {
       throw unknown(name);
     }
@@ -327,6 +357,7 @@ public final class RunChecks implements Callable<Integer> {
     return switch (story) {
       case CounterexampleText.Found found -> {
         print(found.text());
+        picture.offer(found::story);
         yield ExitCode.DONE;
       }
       case CounterexampleText.Missing missing -> throw CommandException.refused(missing.why());

@@ -1,14 +1,14 @@
-package dev.holdfast.chaos.report;
+package dev.holdfast.spec.page;
 
 import java.util.Locale;
 
 /// Writes HTML and SVG element by element.
-final class Markup {
+public final class Markup {
 
   private final StringBuilder text = new StringBuilder();
 
-  /// Escapes text for an element or an attribute.
-  static String escape(String plain) {
+  /// Escapes text for an element, or for an attribute in double quotes.
+  public static String escape(String plain) {
     return plain
         .replace("&", "&amp;")
         .replace("<", "&lt;")
@@ -17,14 +17,14 @@ final class Markup {
   }
 
   /// Adds markup, with numbers in the same format everywhere.
-  Markup add(String pattern, Object... values) {
+  public Markup add(String pattern, Object... values) {
     text.append(values.length == 0 ? pattern : String.format(Locale.ROOT, pattern, values));
     text.append('\n');
     return this;
   }
 
   /// Adds an element that holds only text.
-  Markup element(String tag, String attributes, String plain) {
+  public Markup element(String tag, String attributes, String plain) {
     text.append('<').append(tag);
     if (!attributes.isEmpty()) {
       text.append(' ').append(attributes);
