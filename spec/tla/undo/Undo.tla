@@ -139,11 +139,12 @@ Seal(c, names) ==
 Edited(c) == If(c > 1, Differing(Repo[c - 1], Repo[c]))
 
 (* Somebody pushes the next commit, and the planner seals its plan.  By    *)
-(* committing a value anew after its correction has gone live, a person    *)
-(* lets that value go live.                                                *)
+(* committing a value anew after a plan has made its correction live, a    *)
+(* person lets that value go live.                                         *)
 Commit(c, entry) ==
     /\ c = commit + 1 /\ entry = Repo[c]
-    /\ entry \in Range(SubSeq(Repo, 1, commit)) => \A n \in Names : Has(n) = Repo[commit]
+    /\ entry \in Range(SubSeq(Repo, 1, commit)) =>
+          \A n \in Names : Has(n) = Repo[commit] /\ ({n} \X Edited(c)) \cap asked.overruled = {}
     /\ Seal(c, Names)
     /\ LET anew == {<<n, t, entry[t]>> : n \in Names, t \in Edited(c)}
        IN  asked' = [asked EXCEPT !.undone = @ \ anew, !.outdated = @ \ anew, !.overruled = @ \ (Names \X Edited(c))]
@@ -246,14 +247,22 @@ Restored(first, p, n) ==
 RevisedCopies(first, p) ==
     [n \in DOMAIN rollOut.copies |-> [t \in Types |->
         LET copy == rollOut.copies[n][t]
-            own  == {edit \in If(CopiesAreRevised /\ copy # Has(n)[t], Origin(n, t, copy)) : edit.by \in first..p}
+            own  == {edit \in If(CopiesAreRevised /\ copy # Has(n)[t], Origin(n, t, copy)) :
+                        \/ edit.by \in first..p
+                        \/ CarriedIsRevised /\ n \in plans[first].names /\ IsCarried(p, n, t, edit)}
         IN  IF own = {} THEN copy ELSE (CHOOSE edit \in own : TRUE).was[t]]]
 
-(* The types at which their values have not reached n.  The planner        *)
-(* repeats a value that was overtaken or aborted.                          *)
+(* Whether the edit is a put that no longer keeps the files out of the     *)
+(* record set t.                                                           *)
+IsGivenBack(n, t, edit) == GivenBackIsRejected /\ edit.by = ByPut /\ t \notin live[n].mark.types
+
+(* The types at which the values of the plans from `first` to p have not   *)
+(* reached n.  The planner repeats a value that was overtaken or aborted,  *)
+(* and one that a put had replaced before a give-back.                     *)
 Unreached(first, p, n) ==
     {t \in Awaited(first, n) :
-        p > live[n].fence \/ (OvertakenIsRejected /\ \A edit \in Origin(n, t, Has(n)[t]) : edit.to < first)}
+        \/ p > live[n].fence
+        \/ OvertakenIsRejected /\ \A edit \in Origin(n, t, Has(n)[t]) : edit.to < first \/ IsGivenBack(n, t, edit)}
 
 -----------------------------------------------------------------------------
 (* The rollback                                                            *)
@@ -423,6 +432,12 @@ Next ==
     \/ PassGate \/ AbortRollOut \/ ResumeRollOut \/ Submit
 
 Spec == Init /\ [][Next]_vars
+
+(* Only a rollback reads the histories, so TLC ignores them once operators *)
+(* have used up their actions.                                             *)
+View ==
+    IF Len(acts) < MaxActs THEN vars
+    ELSE <<commit, plans, [n \in Names |-> [live[n] EXCEPT !.history = <<>>]], rejected, frozen, rollOut, asked>>
 
 (* Each commit and each action leads to one plan at most, so the programs  *)
 (* come to rest.                                                           *)

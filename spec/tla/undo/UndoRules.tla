@@ -5,8 +5,9 @@
 CONSTANT Without    \* the rules switched off; {} is the store as it is
 
 ASSUME Without \subseteq
-    { "unreached is rejected", "overtaken is rejected",
+    { "unreached is rejected", "overtaken is rejected", "given back is rejected",
       "rollout is rejected", "rejected is left out", "copies are revised",
+      "carried is revised",
       "abort holds zone", "repeat stands for plan", "carried is restored",
       "overtaken is unfinished", "late is unfinished", "overtaken is carried",
       "undo is no origin", "other sets pass",
@@ -27,6 +28,9 @@ UnreachedIsRejected == "unreached is rejected" \notin Without
 \* undone it.
 OvertakenIsRejected == "overtaken is rejected" \notin Without
 
+\* And it rejects them where a put has replaced them and was given back.
+GivenBackIsRejected == "given back is rejected" \notin Without
+
 \* During a rollout, any rollback rejects an undone value at the names that
 \* wait for it.
 RollOutIsRejected == "rollout is rejected" \notin Without
@@ -36,6 +40,9 @@ RejectedIsLeftOut == "rejected is left out" \notin Without
 
 \* The rollback of a plan takes its values out of what an abort would restore.
 CopiesAreRevised == "copies are revised" \notin Without
+
+\* That includes the values that a later plan has carried for it.
+CarriedIsRevised == "carried is revised" \notin Without
 
 \* Between an abort and the resume, no plan changes a name.
 AbortHoldsZone == "abort holds zone" \notin Without

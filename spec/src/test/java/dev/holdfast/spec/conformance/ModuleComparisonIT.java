@@ -24,6 +24,7 @@ class ModuleComparisonIT {
     "ZoneGuard,        Enact",
     "ZoneGuard_budget, Enact Put",
     "Undo_long,        EnactPlan RollBackPlan RollBackName",
+    "Undo_thrice,      EnactPlan RollBackPlan RollBackName",
     "Head_long,        PlanAtOnce SealPlan Retire",
     "Versions_three_long, OfferVersions",
     "Head_doubts,         PlanAtOnce SealPlan OfferVersions Retire",
@@ -68,6 +69,7 @@ class ModuleComparisonIT {
     "Undo_other_set,      RollBackName",
     "Undo_repeats,        EnactPlan RollBackPlan RollBackName",
     "Undo_twice,          EnactPlan RollBackPlan RollBackName",
+    "Undo_given_back,     RollBackPlan",
     "Repairs,             Refresh EnactPlan Put RollBack",
     "Drains,              Drain Undrain"
   })

@@ -101,7 +101,17 @@ final class UndoMutations {
             "Undo_repeats",
             "a late predecessor taken as finished",
             "RollBackPlan",
-            edit("protocol/plans/PlanEdits.java", "state.has(Feature.LATE_PREDECESSORS)", "false")),
+            edit("protocol/plans/PlanEdits.java", "&& standsFor(change.generation())", "&& false")),
+        Mutation.in(
+            "Undo_given_back",
+            "a value not rejected after a give-back",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "!isGivenBack(name, it)", "true")),
+        Mutation.in(
+            "Undo_thrice",
+            "a carried value left in the copies",
+            "RollBackPlan",
+            edit("protocol/undo/RollOutCopies.java", "includesCarried &&", "false &&")),
         Mutation.in(
             "Undo_other_set",
             "a carried value not restored",

@@ -170,9 +170,9 @@ public enum Feature {
   /// again.
   REVERTED_NAMES(9),
 
-  /// The rollback of a repeated plan includes a predecessor that changed a name after the repeat
-  /// was opened.
-  LATE_PREDECESSORS(9),
+  /// The rollback of a plan also finds its values where a predecessor has outrun it, where a put
+  /// was given back, and in what an abort would restore after a later plan has carried them.
+  COMPLETE_ROLL_BACKS(9),
 
   /// A health check can have expected statuses and text, headers, a timeout and other addresses,
   /// and can skip the verification of TLS.

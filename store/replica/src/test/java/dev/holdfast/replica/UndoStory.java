@@ -46,8 +46,9 @@ final class UndoStory {
     givingAPlanBack();
     rollBackOfAHalfLivePlan();
     writesDuringTheFreeze();
-    if (story.has(Feature.LATE_PREDECESSORS)) {
+    if (story.has(Feature.COMPLETE_ROLL_BACKS)) {
       rollBackOfAnOutrunRepeat();
+      rollBackAfterAGiveBack();
     }
   }
 
@@ -103,6 +104,17 @@ final class UndoStory {
     enact(repeat);
     assertThat(rollBack(new Command.Selection.LiveFrom(repeat), Optional.empty()))
         .isEqualTo(new Outcome.RolledBack(repeat + 1, 2, true));
+  }
+
+  private void rollBackAfterAGiveBack() {
+    DomainName given = name("given");
+    enact(plan(PlanOrigin.Source.FILES, fixed(given, 1)));
+    long wrong = plan(PlanOrigin.Source.FILES, fixed(given, 9));
+    put(new Command.Put(given, FormatStory.addresses(60, 2)));
+    story.submit(new Command.GiveBack(List.of(given)));
+    rollBack(new Command.Selection.LiveFrom(wrong), Optional.empty());
+    story.refused(
+        FormatStory.enactment(plan(PlanOrigin.Source.OTHER, fixed(given, 9))), Rule.ROLLED_BACK);
   }
 
   private void enactAt(long plan, DomainName owner) {

@@ -137,7 +137,7 @@ public final class PlanEdits {
   /// name after they were opened. Without them, the result of a rollback would depend on which of
   /// two plans with the same value an enactor wrote first.
   private Stream<Plan> repeatsServedBy(Change change) {
-    return state.has(Feature.LATE_PREDECESSORS) && standsFor(change.generation())
+    return state.has(Feature.COMPLETE_ROLL_BACKS) && standsFor(change.generation())
         ? plans.stream()
             .takeWhile(it -> it.generation() > change.generation())
             .filter(it -> it.opened().revision() < change.revision())
@@ -231,7 +231,8 @@ public final class PlanEdits {
     return edit.after().change().isUndo() && state.plans().find(edit.generation()).isEmpty();
   }
 
-  private boolean isCarried(NameState name, SetEdit edit) {
+  /// Whether a later plan has made the edit for this one.
+  public boolean isCarried(NameState name, SetEdit edit) {
     long generation = plan().generation();
     return edit.generation() > generation
         && wasSealed(plan())
@@ -249,7 +250,7 @@ public final class PlanEdits {
                             it.contents().covers(name.owner())
                                 && it.contents()
                                     .wanted(name.owner())
-                                    .isSameAt(edit.type(), name.wanted()))
+                                    .isSameAt(edit.type(), edit.after().wanted()))
                         .isPresent())
             .isPresent();
   }
@@ -262,11 +263,13 @@ public final class PlanEdits {
         && SetEdit.all(name.endpoint().orElseThrow(), edit.type()).stream()
             .filter(
                 it -> it.generation() > plan().generation() && it.generation() < edit.generation())
-            .allMatch(it -> isUndo(it) || it.after().wanted().isSameAt(edit.type(), name.wanted()));
+            .allMatch(it ->
+                isUndo(it) || it.after().wanted().isSameAt(edit.type(), edit.after().wanted()));
   }
 
   /// The values of the plan that have not reached the name. A planner repeats those that a write of
-  /// another record set has overtaken, or that an abort has undone.
+  /// another record set has overtaken, that an abort has undone, or that a put had replaced before
+  /// a give-back.
   public SortedMap<RecordType, Wanted> unreached(NameState name) {
     SortedMap<RecordType, Wanted> values =
         whole()
@@ -281,6 +284,7 @@ public final class PlanEdits {
                   || name.endpoint()
                       .flatMap(it -> origin(it, type))
                       .filter(it -> it.generation() >= firstGeneration())
+                      .filter(it -> !isGivenBack(name, it))
                       .isPresent());
     }
     // The plan of a person also overwrites the manual changes that a planner's plan leaves alone.
@@ -292,6 +296,15 @@ public final class PlanEdits {
       }
     }
     return values;
+  }
+
+  /// Whether the edit is a put that no longer keeps the files out of its record set.
+  private boolean isGivenBack(NameState name, SetEdit edit) {
+    return state.has(Feature.COMPLETE_ROLL_BACKS)
+        && isPut(edit.after().change(), edit.generation())
+        && (name.provenance() instanceof Provenance.Planned
+            || name.provenance() instanceof Provenance.ByHand mark
+                && !mark.types().contains(edit.type()));
   }
 
   /// Whether later files are live at the name as they are, so that no planner still wants this

@@ -5,6 +5,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.state.Command;
@@ -44,7 +45,7 @@ record RollOutCopies(PlanEdits plan, Command.RollBack command, String caller) {
     for (Map.Entry<DomainName, RollOut.Copy> entry : copies.entrySet()) {
       NameState name = state.zones().at(state.zones().nameIn(zone.name(), entry.getKey()));
       RollOut.Copy copy = entry.getValue();
-      Wanted earlier = withoutPlan(name, copy.wanted());
+      Wanted earlier = withoutPlan(state, name, copy.wanted());
       if (!earlier.isSameAs(copy.wanted())
           && Permissions.judge(state, caller, Role.OPERATOR, new Area.Name(name.owner()))
               .isEmpty()) {
@@ -60,15 +61,17 @@ record RollOutCopies(PlanEdits plan, Command.RollBack command, String caller) {
   }
 
   /// A name that the plan has added keeps its copy, because an abort may not empty it.
-  private Wanted withoutPlan(NameState name, Wanted copy) {
+  private Wanted withoutPlan(State state, NameState name, Wanted copy) {
+    boolean includesCarried = state.has(Feature.COMPLETE_ROLL_BACKS);
     List<SetEdit> edits =
         name.endpoint().stream()
             .flatMap(endpoint ->
                 SetEdit.types(endpoint).stream()
                     .filter(command::covers)
                     .flatMap(type -> plan.origin(endpoint, type, copy).stream()))
-            .filter(
-                it -> plan.standsFor(it.generation()) && !copy.isSameAt(it.type(), name.wanted()))
+            .filter(it -> !copy.isSameAt(it.type(), name.wanted()))
+            .filter(it ->
+                plan.standsFor(it.generation()) || includesCarried && plan.isCarried(name, it))
             .toList();
     return edits.stream()
         .map(SetEdit::before)
