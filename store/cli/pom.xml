@@ -239,6 +239,11 @@
           <groupId>dev.holdfast</groupId>
           <artifactId>holdfast-chaos</artifactId>
         </dependency>
+        <dependency>
+          <groupId>tools.aqua</groupId>
+          <artifactId>z3-turnkey</artifactId>
+          <scope>runtime</scope>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

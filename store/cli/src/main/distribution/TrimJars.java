@@ -3,13 +3,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.regex.Pattern;
-import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// Removes from the jars of a directory what Holdfast never reads on this kind of machine: native
-/// libraries for others, and texts and tables of ICU, of which it uses only the host name rules.
+/// Removes from the jars of some directories what Holdfast never reads on this kind of machine:
+/// native libraries for others, and texts and tables of ICU, of which it uses only the host name
+/// rules.
 ///
 /// It also removes the registrations of security providers. A runtime that lacks one of the JDK's
 /// own providers searches the jars for it, and would start each provider that it finds there.
@@ -25,6 +25,9 @@ final class TrimJars {
           "META-INF/native/(?!.*_"
               + ARCHITECTURE
               + "\\.so$).+"
+              + "|com/microsoft/z3/(osx|windows|linux/(?!"
+              + System.getProperty("os.arch")
+              + "/)\\w+)/.*"
               + "|META-INF/services/java\\.security\\.Provider"
               + "|META-INF/ECLIPSE_\\.(SF|RSA)"
               + "|com/ibm/icu/impl/data/icudata/(.+/.*|.*\\.res)");
@@ -32,9 +35,11 @@ final class TrimJars {
   private TrimJars() {}
 
   static void main(String[] directories) throws IOException {
-    try (var jars = Files.newDirectoryStream(Path.of(directories[0]), "*.jar")) {
-      for (Path jar : jars) {
-        trim(jar);
+    for (String directory : directories) {
+      try (var jars = Files.newDirectoryStream(Path.of(directory), "*.jar")) {
+        for (Path jar : jars) {
+          trim(jar);
+        }
       }
     }
   }
@@ -47,7 +52,6 @@ final class TrimJars {
         return;
       }
       try (var to = new ZipOutputStream(Files.newOutputStream(trimmed))) {
-        to.setLevel(Deflater.BEST_COMPRESSION);
         for (ZipEntry entry : from.stream().filter(entry -> !isUnused(entry)).toList()) {
           var copy = new ZipEntry(entry.getName());
           copy.setLastModifiedTime(entry.getLastModifiedTime());

@@ -10,7 +10,7 @@ sources=$(dirname -- "$0")
 rm -rf "$copy"
 cp -Rp "$2/holdfast" "$copy"
 rm -rf "$copy/cache"
-"$jdk/bin/java" "$sources/TrimJars.java" "$copy/lib"
+"$jdk/bin/java" "$sources/TrimJars.java" "$copy/lib" "$copy/lib/verification/z3"
 
 # What jdeps finds, and what is loaded by name: DNS, zip files, tools to look into a running node. Libraries mention java.desktop
 # only for beans and pictures, which Holdfast has none of.

@@ -3,6 +3,14 @@
   <id>additions</id>
   <includeBaseDirectory>false</includeBaseDirectory>
 
+  <files>
+    <file>
+      <source>src/main/distribution/z3-licenses.txt</source>
+      <outputDirectory>lib/verification/z3</outputDirectory>
+      <destName>LICENSES.txt</destName>
+    </file>
+  </files>
+
   <fileSets>
     <fileSet>
       <directory>${project.build.directory}/help</directory>
@@ -21,6 +29,16 @@
         <include>dev.holdfast:holdfast-spec</include>
         <include>dev.holdfast:holdfast-lab</include>
         <include>de.hhu.stups:tlatools</include>
+      </includes>
+    </dependencySet>
+    <dependencySet>
+      <!-- Z3 has a directory of its own, because the commands that start nodes pass their class path on to them. -->
+      <outputDirectory>lib/verification/z3</outputDirectory>
+      <scope>runtime</scope>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>tools.aqua:z3-turnkey</include>
+        <include>tools.aqua:turnkey-support</include>
       </includes>
     </dependencySet>
   </dependencySets>

@@ -69,10 +69,7 @@ public final class CheckRun {
     long start = System.nanoTime();
     Optional<ModuleFamily> family = model.family();
     if (family.isEmpty()) {
-      return withoutTlc(
-          "There is no file %s.tla. The name of a configuration begins with that of its module, as in Core_mine.cfg."
-              .formatted(check.module()),
-          start);
+      return withoutTlc(missing(check.module()), start);
     }
     Configuration configuration = Configuration.read(model.configuration());
     Optional<String> problem = problem(check, family.get(), configuration);
@@ -88,6 +85,11 @@ public final class CheckRun {
     } catch (IOException e) {
       throw new CheckException("Cannot run TLC for %s: %s".formatted(check.configuration(), e), e);
     }
+  }
+
+  static String missing(String module) {
+    return "There is no file %s.tla. The name of a configuration begins with that of its module, as in Core_mine.cfg."
+        .formatted(module);
   }
 
   private static Outcome withoutTlc(String problem, long start) {

@@ -35,10 +35,7 @@ final class OwnCheck {
       Picture picture)
       throws IOException, InterruptedException {
     Model model = with(model(name), constants);
-    model
-        .usedModules()
-        .forEach(module -> out.println("Using " + Path.of(name).resolveSibling(module + ".tla")));
-    out.flush();
+    printUsedModules(name, model, out);
     CheckRun.Outcome outcome =
         CheckRun.of(
             model, states -> progress.showAtOnce("%s: %,d states".formatted(model.name(), states)));
@@ -56,6 +53,14 @@ final class OwnCheck {
         });
     out.flush();
     return outcome.found() instanceof TlcResult.Held ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+
+  /// Names the user's files that replace built-in modules.
+  static void printUsedModules(String name, Model model, PrintWriter out) {
+    model
+        .usedModules()
+        .forEach(module -> out.println("Using " + Path.of(name).resolveSibling(module + ".tla")));
+    out.flush();
   }
 
   static Model model(String name) throws IOException {

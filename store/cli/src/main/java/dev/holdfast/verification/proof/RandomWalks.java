@@ -89,7 +89,7 @@ record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
   }
 
   /// The word as a POSIX shell reads it.
-  private static String quoted(String word) {
+  static String quoted(String word) {
     return word.matches("[\\w./=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 

@@ -51,6 +51,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  holdfast check",
+      "  holdfast check --prove",
       "  holdfast check --list",
       "  holdfast check PlanEnactCleanUp",
       "  holdfast check --thorough Consensus",
@@ -83,6 +84,14 @@ public final class RunChecks implements Callable<Integer> {
       names = "--list",
       description = "List the configurations and what they show, without checking them.")
   private boolean list;
+
+  @Option(
+      names = "--prove",
+      description =
+          "Prove the safety properties of the model Holdfast, or of the configuration NAME, for any number of names, addresses, plans and commits."
+              + " The solver Z3 does this by induction, and TLC does not run."
+              + " The exit code is 0 only if the proof is complete.")
+  private boolean prove;
 
   @Option(
       names = "--thorough",
@@ -173,7 +182,15 @@ public final class RunChecks implements Callable<Integer> {
 
   private void refuseCombinations() {
     List<String> given =
-        Stream.of("--list", "--thorough", "--all", "--trace", "--trace-file", "--set", "--export")
+        Stream.of(
+                "--prove",
+                "--list",
+                "--thorough",
+                "--all",
+                "--trace",
+                "--trace-file",
+                "--set",
+                "--export")
             .filter(spec.commandLine().getParseResult()::hasMatchedOption)
             .toList();
     if (given.size() > 1) {
@@ -189,6 +206,10 @@ public final class RunChecks implements Callable<Integer> {
       throw CommandException.usage(
           "%s checks nothing, so --html has nothing to draw. Try 'holdfast check Incident_empty --html outage.html'."
               .formatted(given.getFirst()));
+    }
+    if (html.isPresent() && prove) {
+      throw CommandException.usage(
+          "A proof has no counterexample for --html to draw. If --prove fails, it prints the command that lets TLC find and draw one.");
     }
     if (seed.isPresent() && explore.isEmpty()) {
       throw CommandException.usage(
@@ -221,6 +242,9 @@ public final class RunChecks implements Callable<Integer> {
       return printCounterexample(current(CheckArgument.resolve(trace.get())), picture);
     }
     name = name.map(this::current);
+    if (prove) {
+      return Proving.run(name.orElse(Proving.FRONT_MODEL), spec.commandLine().getOut(), progress());
+    }
     boolean isOne = !list && !thorough && !all;
     boolean isOwn =
         !constants.isEmpty() || (isOne && name.filter(CheckArgument::isUnlisted).isPresent());
