@@ -138,7 +138,8 @@ public final class ConditionText {
     return values.isEmpty() ? "-" : String.join(", ", values);
   }
 
-  private static String value(ValueState value) {
+  /// The value, with its health state unless that is up.
+  public static String value(ValueState value) {
     String health =
         switch (value.getHealth()) {
           case VALUE_HEALTH_NO_CHECK -> "";
@@ -150,7 +151,7 @@ public final class ConditionText {
     return value.getValue() + health + (value.getDrained() ? " (drained)" : "");
   }
 
-  private static String kind(ConditionKind kind) {
+  public static String kind(ConditionKind kind) {
     return switch (kind) {
       case CONDITION_KIND_NORMAL -> "normal";
       case CONDITION_KIND_DEGRADED -> "degraded";
