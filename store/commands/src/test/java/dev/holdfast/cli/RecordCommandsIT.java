@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -362,6 +363,26 @@ class RecordCommandsIT {
         .hasSize(2);
     assertThat(SharedNode.done("records", "list", "--under", "nothing.test.").out())
         .contains("No name matches");
+  }
+
+  @Test
+  void listsTheOwnersOfNamesAndTheValuesThatMatch() {
+    String name = "sought.records.test.";
+    SharedNode.done("records", "put", name, "60", "TXT", "a needle", "hay");
+
+    assertThat(SharedNode.done("records", "list", name, "--details").lines())
+        .hasSize(3)
+        .last(InstanceOfAssertFactories.STRING)
+        .contains("direct writes");
+    assertThat(SharedNode.done("records", "list", name, "--value-part", "NEEDLE").out())
+        .contains("a needle")
+        .doesNotContain("hay");
+    assertThat(
+            SharedNode.done("records", "list", name, "--value-part", "hay", "--output", "json")
+                .out())
+        .contains("NAME_OWNER_DIRECT", "KIND_RECORD");
+    assertThat(SharedNode.run("records", "list", "--value", "").err())
+        .startsWith("--value is empty");
   }
 
   @Test

@@ -144,6 +144,10 @@ class ReadingTest {
           .extracting(endpoint -> endpoint.getName() + " in " + endpoint.getZone())
           .isEqualTo(expected);
     }
+    assertThat(names(Selection.newBuilder().setUnder("eu.example.")))
+        .containsExactly("eu.example.", "eu.example.", "api.eu.example.");
+    assertThat(names(Selection.newBuilder().setUnder("api.eu.example.")))
+        .containsExactly("api.eu.example.");
   }
 
   @Test
@@ -152,6 +156,7 @@ class ReadingTest {
         .importZone(
             address("api.eu.example.", "192.0.2.1"),
             address("api.us.example.", "192.0.2.1"),
+            address("xn--bcher-kva.example.", "192.0.2.1"),
             endpoint("www.eu.example.", set("", "AAAA", "2001:db8::1")));
 
     assertThat(names(Selection.newBuilder().setUnder("eu.example.")))
@@ -160,6 +165,8 @@ class ReadingTest {
         .containsExactly("api.eu.example.", "api.us.example.");
     assertThat(names(Selection.newBuilder().setNamePart("PI.e")))
         .containsExactly("api.eu.example.");
+    assertThat(names(Selection.newBuilder().setNamePart("Bücher")))
+        .containsExactly("xn--bcher-kva.example.");
     assertThat(names(Selection.newBuilder().setNamePart("eu")))
         .containsExactly("api.eu.example.", "www.eu.example.");
     assertThat(names(Selection.newBuilder().addNames("www.eu.example.").addNames("no.example.")))

@@ -38,6 +38,8 @@ final class NameOwners {
                   : NameOwner.NAME_OWNER_LEFT_FILES)
           .setSource(files.get().source())
           .setFilesZone(files.get().zone().toString());
+      Optional.ofNullable(state.sources().byName().get(files.get().source()))
+          .ifPresent(it -> details.setFilesLocation(it.files().location()));
     } else {
       details.setOwner(withoutSource(name.provenance()));
     }
