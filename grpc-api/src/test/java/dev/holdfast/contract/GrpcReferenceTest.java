@@ -36,8 +36,44 @@ class GrpcReferenceTest {
       """
       # gRPC reference
 
-      This page lists every service, call, message, field and enum value of the package `holdfast.v1`. [The API](api.md) shows how to use
-      them, and the [glossary](glossary.md) defines terms such as plan and generation.
+      This page lists every service, call, message, field and enum value of the package `holdfast.v1`. Most programs need only the following calls.
+      [Holdfast as a key-value store](../tasks/key-value.md) has examples of the first six.
+
+      | call | purpose |
+      |---|---|
+      """;
+
+  private record CommonCall(String service, String call, String purpose) {}
+
+  private static final List<CommonCall> COMMON_CALLS =
+      List.of(
+          new CommonCall(
+              "RecordSetService",
+              "PutRecordSets",
+              "Put records, also as put-if-absent or compare-and-swap."),
+          new CommonCall("RecordSetService", "GetRecordSets", "Get the records of some names."),
+          new CommonCall(
+              "RecordSetService",
+              "ListRecordSets",
+              "List names, or search by name, type and value."),
+          new CommonCall(
+              "RecordSetService", "Transact", "Compare and change several names atomically."),
+          new CommonCall("RecordSetService", "WatchRecordSets", "Receive changes as they happen."),
+          new CommonCall("RecordSetService", "DeleteRecordSets", "Delete record sets or names."),
+          new CommonCall(
+              "RecordSetService",
+              "GetHistory",
+              "See who has changed a name, and what it had before."),
+          new CommonCall("PlanService", "RollBack", "Undo a change."),
+          new CommonCall("ZoneService", "CreateZone", "Create a zone."),
+          new CommonCall("ZoneService", "ListZones", "List the zones."),
+          new CommonCall("ZoneService", "ExportZone", "Read a whole zone as one snapshot."),
+          new CommonCall("ExplainService", "Explain", "Find out why a name has its answer."));
+
+  private static final String CONVENTIONS =
+      """
+
+      [The API](api.md) explains plans, retries, consistency and errors, and the [glossary](glossary.md) defines terms such as plan and generation.
 
       In the names of calls, messages, fields and rules, **endpoint** means one DNS name with all its record sets, and never a backend.
       A **definition** is the routing policy of a name, and a **caller** is the principal of a call.
@@ -45,12 +81,20 @@ class GrpcReferenceTest {
       The errors of a call are given as a gRPC status code, followed by the rules that can refuse the call with that code.
       [`Refusal`](#refusal) explains each rule.
 
-      The page is generated from the comments in `grpc-api/src/main/protobuf`. To change it, edit those comments and run
+      The page is generated from the comments in `grpc-api/src/main/protobuf`, and from `Audience.java`. To change it, edit those and run
       `./mvnw -pl grpc-api -am test -Dtest=GrpcReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.rewrite=true`.
+
+      ## All calls
+
+      The last column has the calls that Holdfast's own agents (planners and enactors), its nodes and its client library make. You can skip them unless you
+      replace one of those programs.
       """;
 
   private final StringBuilder page = new StringBuilder(INTRODUCTION);
   private final List<String> undescribed = new ArrayList<>();
+
+  /// The name of each call, after that of its service and a dot.
+  private final List<String> calls = new ArrayList<>();
 
   GrpcReferenceTest() throws IOException {
     List<FileDescriptorProto> files =
@@ -58,6 +102,8 @@ class GrpcReferenceTest {
             .filter(file -> file.getPackage().equals("holdfast.v1"))
             .sorted(Comparator.comparing(FileDescriptorProto::getName))
             .toList();
+    COMMON_CALLS.forEach(it -> addRow(link(it.call(), it.service() + it.call()), it.purpose()));
+    page.append(CONVENTIONS);
     addContents(files);
     files.stream().filter(file -> file.getServiceCount() > 0).forEach(this::addFile);
     page.append(
@@ -68,6 +114,23 @@ class GrpcReferenceTest {
   @Test
   void everyServiceCallTypeFieldAndValueHasAComment() {
     assertThat(undescribed).isEmpty();
+  }
+
+  @Test
+  void everyCallHasExactlyOneAudience() {
+    assertThat(Stream.of(Audience.values()).flatMap(audience -> audience.calls.stream()))
+        .as("the calls in Audience.java")
+        .containsExactlyInAnyOrderElementsOf(
+            calls.stream().map(name -> name.substring(name.indexOf('.') + 1)).toList());
+  }
+
+  @Test
+  void theCommonCallsExistAndAreForUsers() {
+    assertThat(COMMON_CALLS)
+        .allSatisfy(it -> {
+          assertThat(calls).contains(it.service() + "." + it.call());
+          assertThat(Audience.of(it.call())).containsExactly(Audience.USERS);
+        });
   }
 
   @Test
@@ -104,16 +167,33 @@ class GrpcReferenceTest {
   }
 
   private void addContents(List<FileDescriptorProto> files) {
-    page.append("\n| service | calls |\n|---|---|\n");
+    page.append("\n| service | calls for users | calls of agents and nodes |\n|---|---|---|\n");
     for (FileDescriptorProto file : files) {
       for (ServiceDescriptorProto service : file.getServiceList()) {
         addRow(
             link(service.getName()),
-            service.getMethodList().stream()
-                .map(call -> link(call.getName(), service.getName() + call.getName()))
-                .collect(Collectors.joining(", ")));
+            links(service, Audience.USERS),
+            Stream.of(Audience.values())
+                .filter(it -> it != Audience.USERS && !links(service, it).isEmpty())
+                .map(it -> "for %s: %s".formatted(it.label, links(service, it)))
+                .collect(Collectors.joining("; ")));
       }
     }
+  }
+
+  private static String links(ServiceDescriptorProto service, Audience audience) {
+    return service.getMethodList().stream()
+        .map(MethodDescriptorProto::getName)
+        .filter(audience.calls::contains)
+        .map(call -> link(call, service.getName() + call))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String mark(MethodDescriptorProto call) {
+    return Audience.of(call.getName())
+        .filter(it -> it != Audience.USERS)
+        .map(it -> "**For %s.** %s\n\n".formatted(it.label, it.note))
+        .collect(Collectors.joining());
   }
 
   private void addFile(FileDescriptorProto file) {
@@ -135,10 +215,12 @@ class GrpcReferenceTest {
     for (int i = 0; i < service.getMethodCount(); i++) {
       MethodDescriptorProto call = service.getMethod(i);
       String name = service.getName() + "." + call.getName();
+      calls.add(name);
       page.append(
-          "\n### %s\n\nTakes %s%s and returns %s%s.\n\n%s\n"
+          "\n### %s\n\n%sTakes %s%s and returns %s%s.\n\n%s\n"
               .formatted(
                   name,
+                  mark(call),
                   call.getClientStreaming() ? "a stream of " : "",
                   typeName(call.getInputType()),
                   call.getServerStreaming() ? "a stream of " : "",
