@@ -7,6 +7,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.testing.Transcript;
 import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import java.io.IOException;

@@ -29,13 +29,15 @@ final class DetailsTable {
       long generation = live.getGeneration();
       if (live.getRecordSetsCount() == 0) {
         String owner = owner(details, "");
-        table.row(details.getName(), "-", "-", "(no records)", generation, owner, condition(details));
+        table.row(
+            details.getName(), "-", "-", "(no records)", generation, owner, condition(details));
       }
       for (RecordSet set : live.getRecordSetsList()) {
         String ttl = Integer.toUnsignedString(set.getTtlSeconds());
         String owner = owner(details, set.getType());
         for (String value : WeightedValues.print(set)) {
-          table.row(details.getName(), ttl, set.getType(), value, generation, owner, condition(details));
+          table.row(
+              details.getName(), ttl, set.getType(), value, generation, owner, condition(details));
         }
       }
     }

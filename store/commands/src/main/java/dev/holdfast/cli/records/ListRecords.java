@@ -102,7 +102,8 @@ final class ListRecords extends ClusterCommand {
   /// The API takes an empty filter for none, so an unset shell variable would match every name.
   private static String filter(String option, Optional<String> text) {
     if (text.filter(String::isEmpty).isPresent()) {
-      throw CommandException.usage("%s is empty. Give it a value, or leave it out.".formatted(option));
+      throw CommandException.usage(
+          "%s is empty. Give it a value, or leave it out.".formatted(option));
     }
     return text.orElse("");
   }

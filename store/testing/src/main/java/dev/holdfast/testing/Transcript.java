@@ -1,4 +1,4 @@
-package dev.holdfast.distribution;
+package dev.holdfast.testing;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A command that a page shows in a `console` block, and the output that the page shows for it.
-record Transcript(String command, String output) {
+public record Transcript(String command, String output) {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
 
@@ -30,7 +30,7 @@ record Transcript(String command, String output) {
 
   private static final Pattern GAP = Pattern.compile("\\.\\.\\.|" + VARYING.pattern());
 
-  static List<Transcript> in(String page) {
+  public static List<Transcript> in(String page) {
     return BLOCK
         .matcher(page)
         .results()
@@ -41,7 +41,7 @@ record Transcript(String command, String output) {
 
   /// Whether `printed` is the output that the page shows, apart from white space and from numbers
   /// that vary. Three dots in the page stand for any text.
-  boolean shows(String printed) {
+  public boolean shows(String printed) {
     List<String> parts = new ArrayList<>();
     Matcher gap = GAP.matcher(output);
     int from = 0;
