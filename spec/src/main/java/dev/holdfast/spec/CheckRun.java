@@ -48,8 +48,7 @@ public final class CheckRun {
     }
   }
 
-  private static Outcome of(
-      Check check, Model model, int workers, TlcPool pool, LongConsumer states)
+  static Outcome of(Check check, Model model, int workers, TlcPool pool, LongConsumer states)
       throws InterruptedException {
     return of(
         check,

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,8 +40,12 @@ public final class Sources {
 
   /// The comment above a definition in `module` or a related module; empty if there is none.
   static String comment(String module, String definition) {
+    return comment(ModuleFamily.of(module), definition);
+  }
+
+  private static String comment(Optional<ModuleFamily> modules, String definition) {
     Pattern defined = Pattern.compile(Pattern.quote(definition) + "(?:\\(.*\\))? +==.*");
-    return ModuleFamily.of(module).stream()
+    return modules.stream()
         .flatMap(family -> family.sources().values().stream())
         .map(source -> source.lines().toList())
         .flatMap(lines ->
@@ -52,10 +57,12 @@ public final class Sources {
         .orElse("");
   }
 
-  /// The comment above a definition of a model; empty if there is none.
+  /// The comment above a definition of a model. An action without one that only wraps the action of
+  /// another module has the comment of that action, which has the same name.
   public static String comment(Model model, Definition definition) {
     List<String> lines = lines(model, definition.module());
-    return lines.isEmpty() ? "" : commentAbove(lines, definition.firstLine() - 1);
+    String own = lines.isEmpty() ? "" : commentAbove(lines, definition.firstLine() - 1);
+    return own.isEmpty() ? comment(model.family(), definition.name()) : own;
   }
 
   /// A definition of a model as it is written; empty if it belongs to a module of TLC.

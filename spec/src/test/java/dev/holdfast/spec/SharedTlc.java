@@ -11,6 +11,11 @@ public final class SharedTlc {
 
   private SharedTlc() {}
 
+  /// Checks a user's model with one thread.
+  public static CheckRun.Outcome run(Model model) throws InterruptedException {
+    return CheckRun.of(model.check(), model, 1, POOL, _ -> {});
+  }
+
   public static List<CheckResult> run(List<Check> checks, ProgressListener listener)
       throws InterruptedException {
     // A second CPU needs a second JVM, which would compile TLC once more.

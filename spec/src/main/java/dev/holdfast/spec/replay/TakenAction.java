@@ -101,16 +101,21 @@ final class TakenAction {
     return way.position() == Position.IN_NEXT ? way : way.at(Position.AT_CHOICE);
   }
 
-  /// `Next` may join an action with a guard, or with `UNCHANGED` for further variables.
+  /// `Next` may join an action with a guard, or with `UNCHANGED` for further variables. And an
+  /// action may do the same with the whole `Next` of another module, whose own action then says
+  /// more.
   private Way inConjunction(Formula conjunction, Way way) {
-    if (way.position() != Position.IN_NEXT) {
-      return way;
-    }
+    Way inNext = way.at(Position.IN_NEXT);
     return first(
             conjunction.operands().stream()
-                .filter(it -> it.level() == 2)
-                .map(it -> search(it, way).filter(found -> found.position() != Position.IN_NEXT)))
+                .filter(it -> it.level() == 2 && (way.position() == Position.IN_NEXT || isNext(it)))
+                .map(
+                    it -> search(it, inNext).filter(found -> found.position() != Position.IN_NEXT)))
         .orElse(way);
+  }
+
+  private static boolean isNext(Formula formula) {
+    return formula.definition().filter(it -> it.getName().toString().endsWith("Next")).isPresent();
   }
 
   private Way entering(Formula call, Way way) {

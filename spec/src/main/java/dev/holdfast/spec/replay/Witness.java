@@ -174,22 +174,24 @@ final class Witness {
     explain(formula.operands().getLast(), at, false);
   }
 
-  /// Collects the names and addresses in which two sets differ.
+  /// Collects the names and addresses in which two sets differ. The right side of `\subseteq` may
+  /// be too large to enumerate.
   private void difference(Formula comparison, int at, boolean inBothDirections) {
-    List<Value> left = members(comparison.operands().getFirst().value(behaviour.at(at)));
-    List<Value> right = members(comparison.operands().getLast().value(behaviour.at(at)));
+    Value left = comparison.operands().getFirst().value(behaviour.at(at));
+    Value right = comparison.operands().getLast().value(behaviour.at(at));
     addMissing(left, right);
     if (inBothDirections) {
       addMissing(right, left);
     }
   }
 
-  private void addMissing(List<Value> members, List<Value> others) {
-    List<String> present = others.stream().map(Value::toString).toList();
-    members.stream()
-        .map(member -> roles.bind("", member, Set.of()))
-        .filter(it -> it.role().isPresent() && !present.contains(it.value()))
-        .forEach(found::add);
+  private void addMissing(Value set, Value other) {
+    for (Value member : members(set)) {
+      Binding binding = roles.bind("", member, Set.of());
+      if (binding.role().isPresent() && other instanceof Enumerable && !other.member(member)) {
+        found.add(binding);
+      }
+    }
   }
 
   /// An invariant such as "no answer is empty" has no address of its own. Then the address is the
@@ -201,21 +203,23 @@ final class Witness {
     }
     Transition step = behaviour.at(behaviour.last() - 1);
     for (String variable : variables) {
-      List<Value> before = membersAt((Value) step.before().lookup(variable), name.get());
-      List<Value> after = membersAt((Value) step.after().lookup(variable), name.get());
-      addMissing(before, after);
-      addMissing(after, before);
+      Optional<Value> before = at((Value) step.before().lookup(variable), name.get());
+      Optional<Value> after = at((Value) step.after().lookup(variable), name.get());
+      if (before.isPresent() && after.isPresent()) {
+        addMissing(before.get(), after.get());
+        addMissing(after.get(), before.get());
+      }
     }
   }
 
-  private static List<Value> membersAt(Value variable, Binding key) {
+  private static Optional<Value> at(Value variable, Binding key) {
     if (!(variable.toFcnRcd() instanceof FcnRcdValue function)) {
-      return List.of();
+      return Optional.empty();
     }
     return members(function.getDomain()).stream()
         .filter(it -> it.toString().equals(key.value()))
-        .flatMap(it -> members(function.select(it)).stream())
-        .toList();
+        .map(function::select)
+        .findFirst();
   }
 
   private static List<Value> members(Value value) {

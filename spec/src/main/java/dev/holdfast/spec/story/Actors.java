@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 ///
 /// TLA+ has no actors, but the comment of an action begins with one, as in "An enactor crashes". An
 /// argument from the set `Enactors` then says which enactor it is. Without such a comment, the
-/// arguments alone decide, and an action that has neither gets a lane of its own.
+/// arguments alone decide, and then the verb of a command such as `SealPlan`. Any other action gets
+/// a lane of its own.
 final class Actors {
 
   /// The subject of "A late planner seals its plan" is among this many words.
@@ -28,7 +29,18 @@ final class Actors {
             Stream.of(Role.PLANNER, Role.ENACTOR, Role.NODE, Role.CALLER)
                 .flatMap(role -> argument(role, action).stream())
                 .findFirst())
-        .orElse(action.definition().name());
+        .orElseGet(() -> byVerb(action.definition().name()));
+  }
+
+  private static String byVerb(String action) {
+    return switch (action.replaceFirst("(?<=.)[A-Z].*", "")) {
+      case "Open", "Stage", "Seal" -> "planner";
+      case "Enact" -> "enactor";
+      case "Put", "Abort" -> "operator";
+      case "Clean" -> "cleanup";
+      case "Tick", "Time" -> "time";
+      default -> action;
+    };
   }
 
   private static Optional<String> named(String word, Explanation action) {

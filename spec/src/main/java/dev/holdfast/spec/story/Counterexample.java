@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /// Makes a [Story] of the counterexample in TLC's output.
 final class Counterexample {
 
+  /// The headline of a page has these values.
+  private static final int MAX_WITNESS_CHARS = 40;
+
   private final Model model;
   private final String about;
   private final TlcReport report;
@@ -151,7 +154,7 @@ final class Counterexample {
     String others =
         witness.bindings().stream()
             .filter(it -> !it.name().isEmpty() && !places.contains(it))
-            .map(it -> it.name() + " = " + shown(it))
+            .map(it -> it.name() + " = " + StoryFigure.shortened(shown(it), MAX_WITNESS_CHARS))
             .collect(Collectors.joining(", "));
     return Stream.of(at.isEmpty() ? "" : " at " + at, others.isEmpty() ? "" : " for " + others)
         .filter(part -> !part.isEmpty())

@@ -36,7 +36,7 @@ final class StoryFigure {
   private static final double PADDING = 6;
   private static final double GAP = 2;
   private static final double HEADING = 30;
-  private static final double OVERVIEW_WIDTH = 960;
+  private static final double OVERVIEW_WIDTH = 790;
 
   private final Story story;
   private final int last;

@@ -3,6 +3,7 @@
 
 const MAX_ROWS = 200;
 const MAX_LISTED_STEPS = 100;
+const MAX_LISTED_CHARS = 200;
 
 const byId = id => document.getElementById(id);
 const story = JSON.parse(byId("story").textContent);
@@ -66,7 +67,7 @@ function showList() {
   const hadFocus = byId("list").contains(document.activeElement);
   const items = found.slice(from, from + MAX_LISTED_STEPS).map(i => {
     const step = story.steps[i];
-    const button = element("button", "", `${i + 1}. ${step.actor}: `, element("span", "call", step.call), ` ${step.note}`);
+    const button = element("button", "", `${i + 1}. ${step.actor}: `, element("span", "call", brief(step.call)), ` ${brief(step.note)}`);
     button.onclick = () => show(i + 1);
     if (i + 1 === current) button.ariaCurrent = "step";
     return element("li", "", button);
@@ -75,6 +76,8 @@ function showList() {
   if (hadFocus) byId("list").querySelector("[aria-current]")?.focus({preventScroll: true});
   byId("list-rest").textContent = rest(items.length, found.length, "steps");
 }
+
+const brief = text => text.length > MAX_LISTED_CHARS ? `${text.slice(0, MAX_LISTED_CHARS)}…` : text;
 
 function rest(shown, all, noun) {
   if (all === 0) return `There are no such ${noun}.`;

@@ -23,11 +23,12 @@ class CounterexampleIT {
   void showsTheChangesOfEachStepAndTheBrokenProperty() throws Exception {
     assertThat(find("PlanEnactCleanUp_bug_one_step").text())
         .startsWith("PlanEnactCleanUp_bug_one_step: If comparing and writing are two steps")
-        .contains("  1. OpenPlan(p = P). A planner opens a plan and gets the next generation.\n")
+        .contains("  1. OpenPlan. A planner opens a plan and gets the next generation.\n")
+        .contains(". ReadPlans(n = A, g = 1). ")
         .contains("       lastGeneration 0 → 1\n")
         .contains(
             "Broken: ForwardOnly. Promise 1 is that a name never goes back to an older"
-                + " generation, even after the name or its zone was deleted.\n");
+                + " generation, even after the name or its zone was deleted.\nThe property breaks at the name e1. ForwardOnly is defined in ");
   }
 
   @Test

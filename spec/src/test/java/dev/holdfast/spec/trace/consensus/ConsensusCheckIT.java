@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.spec.CheckException;
 import dev.holdfast.spec.SharedTlc;
+import dev.holdfast.spec.story.Story;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,12 +58,17 @@ class ConsensusCheckIT {
     assertThat(run.get(node)).contains(sound);
     run.computeIfPresent(node, (_, text) -> text.replace(sound, changed));
 
-    ConsensusReport report = check(RecordedRun.write(run, directory));
+    List<Path> files = RecordedRun.write(run, directory);
+    ConsensusReport report = check(files);
 
     assertThat(report.unexplained()).as(fault).isPresent();
     assertThat(report.unexplained().orElseThrow())
         .as(report.text())
         .matches(it -> (it.node() + ":" + it.line()).equals(place));
+    Story story = ConsensusStory.of(files, report);
+    assertThat(story.steps().get(story.ending().step() - 1))
+        .matches(it -> it.actor().equals(place.substring(0, 1)))
+        .matches(it -> it.note().endsWith("line " + place.substring(2) + "."));
   }
 
   /// When a is found to have lost entries, b has not got as far and could go on.
