@@ -2,6 +2,7 @@ package dev.holdfast.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.spec.page.Markup;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
