@@ -97,6 +97,7 @@
     <opentelemetry-proto.version>1.7.0-alpha</opentelemetry-proto.version>
     <maxmind-db.version>4.2.0</maxmind-db.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <hash4j.version>0.31.0</hash4j.version>
     <!-- The newest Netty whose native transport is published for Linux. -->
     <netty.version>4.2.18.Final</netty.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -416,6 +417,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dynatrace.hash4j</groupId>
+        <artifactId>hash4j</artifactId>
+        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -1,6 +1,7 @@
 package dev.holdfast.client;
 
 import com.google.protobuf.Message;
+import dev.holdfast.client.MultiplexedStream.EarlierAttempts;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.RequestSize;
 import dev.holdfast.v1.ResponseHeader;
@@ -75,6 +76,7 @@ final class Calls {
   private <Q extends Message, R extends Message> R attempt(
       MethodDescriptor<Q, R> method, Q request, Attempts attempts, Supplier<Node> choice) {
     requireFitting(request);
+    EarlierAttempts earlier = new EarlierAttempts();
     while (true) {
       Node node = choice.get();
       ConcurrencyLimit limit = node.concurrencyLimit(method);
@@ -89,7 +91,7 @@ final class Calls {
       }
       try (ConcurrencyLimit.Permit permit = taken.get()) {
         nodes.formats().require(request, attempts.isChange(), node, attempts);
-        R response = node.call(method, attempts.withAge(request), attempts.timeout());
+        R response = node.call(method, attempts.withAge(request), attempts.timeout(), earlier);
         permit.served();
         nodes.served(node);
         Headers.of(response).ifPresent(nodes::learn);

@@ -17,9 +17,12 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -62,20 +65,44 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
     return ended.isEmpty();
   }
 
-  /// Sends a call on this stream, and waits for its result.
+  /// The attempts of one call that have timed out, by the streams that may still carry them.
+  static final class EarlierAttempts {
+    private final Map<MultiplexedStream, Long> ids = new HashMap<>();
+  }
+
+  /// Sends a call on this stream, and waits for its result. If the stream still carries an earlier
+  /// attempt, the call first waits for that one, because a copy would only add to the node's load.
   ///
   /// @throws io.grpc.StatusRuntimeException in the same cases as an ordinary gRPC call
-  CarriedResult call(String method, MessageLite request, Duration timeout) {
+  CarriedResult call(
+      String method, MessageLite request, Duration timeout, EarlierAttempts earlier) {
+    long endNanos = System.nanoTime() + timeout.toNanos();
+    Optional<CarriedResult> resumed =
+        Optional.ofNullable(earlier.ids.get(this))
+            .flatMap(id -> waiting.resume(id, timeout, endNanos).map(result -> await(id, result)));
+    // The earlier attempt may have failed only because its deadline was shorter.
+    if (resumed.filter(CarriedResult::hasResponse).isPresent()) {
+      return resumed.get();
+    }
     long id = ids.incrementAndGet();
-    CompletableFuture<CarriedResult> result = waiting.add(id, timeout);
+    CompletableFuture<CarriedResult> result = waiting.add(id, timeout, endNanos);
+    frames.add(
+        CarriedCall.newBuilder()
+            .setId(id)
+            .setMethod(method)
+            .setRequest(request.toByteString())
+            .build());
     try {
-      frames.add(
-          CarriedCall.newBuilder()
-              .setId(id)
-              .setMethod(method)
-              .setRequest(request.toByteString())
-              .setTimeoutMillis(millis(timeout))
-              .build());
+      return await(id, result);
+    } catch (StatusRuntimeException unanswered) {
+      earlier.ids.put(this, id);
+      frames.forget(id);
+      throw unanswered;
+    }
+  }
+
+  private CarriedResult await(long id, CompletableFuture<CarriedResult> result) {
+    try {
       ended.ifPresent(waiting::failAll);
       return result.get();
     } catch (InterruptedException interrupted) {
@@ -111,10 +138,6 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
     waiting.failAll(failure);
   }
 
-  private static int millis(Duration timeout) {
-    return (int) Math.max(1, Math.min(timeout.toMillis(), Integer.MAX_VALUE));
-  }
-
   /// The exception for a failed result.
   static RuntimeException failure(CarriedResult result) {
     return CarriedStatus.of(result.getStatus());
@@ -134,6 +157,10 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
     private record Call(CompletableFuture<CarriedResult> result, Duration timeout, long endNanos) {}
 
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
+
+    /// The calls that were sent and have no result, also if their callers have stopped waiting.
+    private final Set<Long> carried = ConcurrentHashMap.newKeySet();
+
     private final RepeatedWork checkTimeouts =
         new RepeatedWork("checking calls for timeouts", this::checkTimeouts);
     private final AtomicBoolean checkScheduled = new AtomicBoolean();
@@ -142,16 +169,35 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
       return calls.size();
     }
 
-    boolean has(long id) {
-      return calls.containsKey(id);
+    /// Notes that a call is about to be sent, and returns the milliseconds that it has left. The
+    /// result is empty if its caller has stopped waiting.
+    OptionalInt send(long id) {
+      Call call = calls.get(id);
+      if (call == null) {
+        return OptionalInt.empty();
+      }
+      carried.add(id);
+      long millis = TimeUnit.NANOSECONDS.toMillis(call.endNanos() - System.nanoTime());
+      return OptionalInt.of(Math.clamp(millis, 1, Integer.MAX_VALUE));
     }
 
     /// Registers a call, and returns the future for its result.
-    CompletableFuture<CarriedResult> add(long id, Duration timeout) {
+    CompletableFuture<CarriedResult> add(long id, Duration timeout, long endNanos) {
       CompletableFuture<CarriedResult> result = new CompletableFuture<>();
-      calls.put(id, new Call(result, timeout, System.nanoTime() + timeout.toNanos()));
+      calls.put(id, new Call(result, timeout, endNanos));
       scheduleCheck();
       return result;
+    }
+
+    /// Registers a call again, if it was sent and has no result yet.
+    Optional<CompletableFuture<CarriedResult>> resume(long id, Duration timeout, long endNanos) {
+      // The call is registered first, so that it cannot miss a result that arrives meanwhile.
+      CompletableFuture<CarriedResult> result = add(id, timeout, endNanos);
+      if (carried.contains(id)) {
+        return Optional.of(result);
+      }
+      remove(id);
+      return Optional.empty();
     }
 
     void remove(long id) {
@@ -160,6 +206,7 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
 
     /// Completes a call, unless it has timed out.
     void done(CarriedResult result) {
+      carried.remove(result.getId());
       Optional.ofNullable(calls.remove(result.getId()))
           .ifPresent(call -> call.result().complete(result));
     }
@@ -255,7 +302,12 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
       } while (sendRequests.addAndGet(-seen) > 0);
     }
 
-    private ExchangeRequest frame() {
+    /// Drops a call from the queue, which would otherwise grow as long as the stream is stuck.
+    synchronized void forget(long id) {
+      waiting.removeIf(call -> call.getId() == id);
+    }
+
+    private synchronized ExchangeRequest frame() {
       ExchangeRequest.Builder frame = ExchangeRequest.newBuilder();
       int octets = 0;
       CarriedCall next = waiting.peek();
@@ -263,9 +315,10 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
           && (octets == 0 || octets + next.getSerializedSize() <= FRAME_BYTES)
           && frame.getCallsCount() < Limits.CARRIED_CALLS) {
         waiting.remove();
-        if (awaited.has(next.getId())) {
+        OptionalInt millisLeft = awaited.send(next.getId());
+        if (millisLeft.isPresent()) {
           octets += next.getSerializedSize();
-          frame.addCalls(next);
+          frame.addCalls(next.toBuilder().setTimeoutMillis(millisLeft.getAsInt()));
         }
         next = waiting.peek();
       }

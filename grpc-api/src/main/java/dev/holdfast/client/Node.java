@@ -3,6 +3,7 @@ package dev.holdfast.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.holdfast.client.MultiplexedStream.EarlierAttempts;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.tls.TlsProbe;
 import dev.holdfast.v1.CarriedResult;
@@ -100,12 +101,18 @@ final class Node {
   }
 
   <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
-    R response = send(method, request, timeout);
+    return call(method, request, timeout, new EarlierAttempts());
+  }
+
+  <Q, R> R call(
+      MethodDescriptor<Q, R> method, Q request, Duration timeout, EarlierAttempts earlier) {
+    R response = send(method, request, timeout, earlier);
     mayRequireTls = false;
     return response;
   }
 
-  private <Q, R> R send(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+  private <Q, R> R send(
+      MethodDescriptor<Q, R> method, Q request, Duration timeout, EarlierAttempts earlier) {
     if (!MULTIPLEXED.contains(method) || sharing == Sharing.NEVER) {
       return callDirectly(method, request, timeout);
     }
@@ -116,7 +123,7 @@ final class Node {
       return sharing == Sharing.YES
               && request instanceof MessageLite message
               && message.getSerializedSize() <= MAX_MULTIPLEXED_BYTES
-          ? callOverExchange(method, request, message, timeout)
+          ? callOverExchange(method, request, message, timeout, earlier)
           : callDirectly(method, request, timeout);
     } finally {
       inFlight.decrementAndGet();
@@ -124,9 +131,14 @@ final class Node {
   }
 
   private <Q, R> R callOverExchange(
-      MethodDescriptor<Q, R> method, Q request, MessageLite message, Duration timeout) {
+      MethodDescriptor<Q, R> method,
+      Q request,
+      MessageLite message,
+      Duration timeout,
+      EarlierAttempts earlier) {
     try {
-      return response(method, exchange().call(method.getFullMethodName(), message, timeout));
+      return response(
+          method, exchange().call(method.getFullMethodName(), message, timeout, earlier));
     } catch (StatusRuntimeException failed) {
       if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
         throw failed;

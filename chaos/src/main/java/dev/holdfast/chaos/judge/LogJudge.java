@@ -8,6 +8,7 @@ import dev.holdfast.chaos.history.Position;
 import dev.holdfast.chaos.history.Read;
 import dev.holdfast.chaos.judge.log.CommittedLog;
 import dev.holdfast.chaos.judge.log.Replay;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -21,7 +22,8 @@ import java.util.Set;
 /// Replays the committed log on the protocol and compares each response with the result at its
 /// position in the log. Time is linear in the history and the log, apart from sorting.
 ///
-/// A change whose outcome is unknown to its client was applied if its request id is in the log.
+/// A change whose outcome is unknown to its client was applied if its request id is in the log. The
+/// response to a repeat has no position, and is compared with the first result of its id.
 public final class LogJudge implements Replay.Audience {
 
   private static final String NAME = "log witness";
@@ -41,6 +43,7 @@ public final class LogJudge implements Replay.Audience {
 
   private final JudgeResultBuilder resultBuilder = new JudgeResultBuilder();
   private final Map<Position, List<Change>> answered = new HashMap<>();
+  private final Map<String, List<Change>> repeats = new HashMap<>();
   private final Map<Long, List<Read>> reads = new HashMap<>();
   private final Map<String, Position> positions = new HashMap<>();
 
@@ -59,9 +62,10 @@ public final class LogJudge implements Replay.Audience {
     allReads.forEach(this::expect);
     Replay.of(log, this);
     answered.values().forEach(left -> left.forEach(this::notInTheLog));
+    repeats.values().forEach(left -> left.forEach(this::notInTheLog));
     reads.values().forEach(left -> left.forEach(this::notInTheLog));
     settle(changes);
-    RealTimeOrder.judge(changes, allReads, resultBuilder);
+    RealTimeOrder.judge(changes, allReads, positions, resultBuilder);
     resultBuilder.count("log entries", log.entries().size());
     return resultBuilder.judgeResult(NAME);
   }
@@ -70,22 +74,25 @@ public final class LogJudge implements Replay.Audience {
     switch (change.outcome()) {
       case Outcome.Acknowledged reported -> {
         resultBuilder.count(ACKNOWLEDGED);
-        if (reported.at().isKnown()) {
-          answered.computeIfAbsent(reported.at(), _ -> new ArrayList<>()).add(change);
-        } else {
-          resultBuilder.count("acknowledged without the log");
-        }
+        expect(change, reported.at(), reported.repeat(), "acknowledged without the log");
       }
       case Outcome.Refused reported -> {
         resultBuilder.count("changes refused");
-        if (reported.at().isKnown()) {
-          answered.computeIfAbsent(reported.at(), _ -> new ArrayList<>()).add(change);
-        } else {
-          resultBuilder.count("refused without the log");
-        }
+        expect(change, reported.at(), reported.repeat(), "refused without the log");
       }
       case Outcome.Unknown _ -> resultBuilder.count("changes of unknown outcome");
       case Outcome.TurnedAway _ -> resultBuilder.count("changes turned away");
+    }
+  }
+
+  private void expect(Change change, Position at, boolean isRepeat, String countWithoutLog) {
+    if (at.isKnown()) {
+      answered.computeIfAbsent(at, _ -> new ArrayList<>()).add(change);
+    } else if (isRepeat) {
+      resultBuilder.count("repeats answered without a log entry");
+      repeats.computeIfAbsent(change.request(), _ -> new ArrayList<>()).add(change);
+    } else {
+      resultBuilder.count(countWithoutLog);
     }
   }
 
@@ -112,12 +119,15 @@ public final class LogJudge implements Replay.Audience {
     request.key().ifPresent(key -> positions.putIfAbsent(key.id(), at));
     List<Change> reported = answered.remove(at);
     if (reported != null) {
-      reported.forEach(change -> compare(change, at, request, step));
+      reported.forEach(change -> compare(change, at, request, step.reply()));
     }
+    request.key().map(key -> repeats.remove(key.id())).stream()
+        .flatMap(List::stream)
+        .forEach(change -> compare(change, at, request, step.reply().repeated()));
   }
 
-  private void compare(Change change, Position at, Request request, Step step) {
-    Response expectedResponse = Response.of(request, step.reply());
+  private void compare(Change change, Position at, Request request, Reply reply) {
+    Response expectedResponse = Response.of(request, reply);
     Response given = Response.of(change);
     expectedResponse
         .differenceTo(given)
@@ -132,7 +142,7 @@ public final class LogJudge implements Replay.Audience {
                         expectedResponse.call(),
                         request.caller(),
                         expectedResponse.request(),
-                        step.reply().outcome())));
+                        reply.outcome())));
   }
 
   @Override

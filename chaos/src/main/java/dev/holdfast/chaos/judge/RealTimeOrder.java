@@ -9,6 +9,7 @@ import dev.holdfast.chaos.history.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /// Compares the order of the log with the clients' clocks: an operation that ended before another
 /// began must come before it in the log.
@@ -23,20 +24,22 @@ final class RealTimeOrder {
   /// seen.
   ///
   /// @param binds whether a linearizable read that begins later must see it
-  private record Placed(Entry entry, Span span, Position at, boolean binds) {
-
-    boolean isChange() {
-      return entry instanceof Change;
-    }
+  /// @param isChange false for a repeat, whose first attempt may have begun at any earlier time
+  private record Placed(Entry entry, Span span, Position at, boolean binds, boolean isChange) {
 
     boolean isStrongRead() {
       return entry instanceof Read && binds;
     }
   }
 
-  static void judge(List<Change> changes, List<Read> reads, JudgeResultBuilder resultBuilder) {
+  /// @param firsts the first position of each request id in the log
+  static void judge(
+      List<Change> changes,
+      List<Read> reads,
+      Map<String, Position> firsts,
+      JudgeResultBuilder resultBuilder) {
     List<Placed> begun = new ArrayList<>();
-    changes.forEach(change -> place(change, begun));
+    changes.forEach(change -> place(change, firsts, begun));
     reads.forEach(read -> place(read, begun));
     List<Placed> over = new ArrayList<>(begun);
     begun.sort(Comparator.comparing(placed -> placed.span().invoked()));
@@ -54,15 +57,24 @@ final class RealTimeOrder {
     }
   }
 
-  private static void place(Change change, List<Placed> all) {
-    Position at =
-        switch (change.outcome()) {
-          case Outcome.Acknowledged reported -> reported.at();
-          case Outcome.Refused reported -> reported.at();
-          case Outcome.Unknown _, Outcome.TurnedAway _ -> Position.NOWHERE;
-        };
+  private static void place(Change change, Map<String, Position> firsts, List<Placed> all) {
+    switch (change.outcome()) {
+      case Outcome.Acknowledged it -> place(change, it.at(), it.repeat(), firsts, all);
+      case Outcome.Refused it -> place(change, it.at(), it.repeat(), firsts, all);
+      case Outcome.Unknown _, Outcome.TurnedAway _ -> {}
+    }
+  }
+
+  private static void place(
+      Change change,
+      Position at,
+      boolean isRepeat,
+      Map<String, Position> firsts,
+      List<Placed> all) {
     if (at.isKnown()) {
-      all.add(new Placed(change, change.span(), at, true));
+      all.add(new Placed(change, change.span(), at, true, true));
+    } else if (isRepeat && firsts.containsKey(change.request())) {
+      all.add(new Placed(change, change.span(), firsts.get(change.request()), true, false));
     }
   }
 
@@ -73,7 +85,8 @@ final class RealTimeOrder {
               read,
               read.span(),
               new Position(view.index(), Integer.MAX_VALUE),
-              read.consistency() == Read.Consistency.LINEARIZABLE));
+              read.consistency() == Read.Consistency.LINEARIZABLE,
+              false));
     }
   }
 

@@ -27,6 +27,7 @@ enum Mutation {
   READ_BEFORE_ITS_REVISION(Mutation::readBeforeItsRevision, Run::sessions, Run::witness),
   ACKNOWLEDGED_AND_LOST(Mutation::acknowledgedAndLost, Run::witness),
   CARRIED_OUT_TWICE(Mutation::carriedOutTwice, Run::witness),
+  REPEAT_CHANGED(Mutation::repeatChanged, Run::witness),
   REVISION_CHANGED(Mutation::revisionChanged, Run::witness),
   GENERATION_CHANGED(Mutation::generationChanged, Run::witness, Run::search),
   RULE_CHANGED(Mutation::ruleChanged, Run::witness),
@@ -173,8 +174,31 @@ enum Mutation {
     return any(
             run.all(Change.class),
             random,
-            change -> change.outcome() instanceof Outcome.Acknowledged given && given.repeat())
+            change ->
+                change.outcome() instanceof Outcome.Acknowledged given
+                    && given.repeat()
+                    && given.at().isKnown())
         .map(change -> withFirstResponse(run, change, 1));
+  }
+
+  /// A repeat without a log entry names another revision than the first attempt.
+  private static Optional<Run> repeatChanged(Run run, Random random) {
+    return any(
+            run.all(Change.class),
+            random,
+            change ->
+                change.outcome() instanceof Outcome.Acknowledged given
+                    && given.repeat()
+                    && !given.at().isKnown())
+        .map(change -> {
+          Outcome.Acknowledged given = (Outcome.Acknowledged) change.outcome();
+          return run.with(
+              change,
+              with(
+                  change,
+                  new Outcome.Acknowledged(
+                      given.at(), given.revision() + 1, true, given.figures(), given.refused())));
+        });
   }
 
   /// The run with the first response to `change` at a later revision.

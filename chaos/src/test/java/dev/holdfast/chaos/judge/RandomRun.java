@@ -271,7 +271,9 @@ final class RandomRun {
       return;
     }
     seen[client] = Math.max(seen[client], reply.revision());
-    add(client, call, outcome(call.change.orElseThrow().command(), applied.at(), reply));
+    // A leader answers a repeat from memory. It reaches the log only when the leader changes.
+    Position at = reply.repeat() && client % 2 == 0 ? Position.NOWHERE : applied.at();
+    add(client, call, outcome(call.change.orElseThrow().command(), at, reply));
   }
 
   /// The call is never applied, or long after its client has given up.

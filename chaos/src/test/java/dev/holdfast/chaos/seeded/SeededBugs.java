@@ -77,7 +77,11 @@ final class SeededBugs {
                 edit(
                     PROTOCOL + "protocol/Protocol.java",
                     "if (earlier.isPresent()) {",
-                    "if (earlier.isPresent() && earlier.get().id().isEmpty()) {"))),
+                    "if (earlier.isPresent() && earlier.get().id().isEmpty()) {"),
+                edit(
+                    REPLICA + "queue/Repeats.java",
+                    "first.body().equals(key.body())",
+                    "first.id().isEmpty()"))),
         new SeededBug(
             "cleanup deletes what is live",
             "cleanup of an old plan that is live",

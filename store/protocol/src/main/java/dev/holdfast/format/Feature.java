@@ -182,6 +182,13 @@ public enum Feature {
   /// public one.
   PRIVATE_ADDRESSES(9),
 
+  /// The checksum of the state uses XXH3 instead of SHA-256, and under load it is computed only at
+  /// log indexes that all members agree on.
+  FAST_STATE_SUMS(9),
+
+  /// A snapshot ends with a CRC-32C instead of a SHA-256 digest.
+  SNAPSHOT_CRCS(9),
+
   /// A version of plan files has the SOA record of its zone file, and the zone takes its edits.
   FILE_SOAS(9);
 

@@ -7,4 +7,10 @@ import java.time.Duration;
 ///
 /// @param offset the request's place among those of the log entry, from 0
 /// @param applying how long this node took to apply the entry
-public record Committed(long index, int offset, Reply reply, Duration applying) {}
+public record Committed(long index, int offset, Reply reply, Duration applying) {
+
+  /// The answer to a repeated request, which has no position in the log.
+  public static Committed repeatOf(Reply first) {
+    return new Committed(0, 0, first.repeated(), Duration.ZERO);
+  }
+}

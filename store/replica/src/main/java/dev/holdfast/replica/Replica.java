@@ -27,6 +27,12 @@ public interface Replica extends AutoCloseable {
   /// [HeapShortageException] when some member's heap is too small for it.
   CompletableFuture<Committed> submit(Request request);
 
+  /// Like [#submit(Request)], for a caller that waits only for `wantedFor`. If the request has not
+  /// left the queue for the log by then, it may be dropped.
+  default CompletableFuture<Committed> submit(Request request, Duration wantedFor) {
+    return submit(request);
+  }
+
   /// The state that this node has applied so far. Never waits, works without a quorum.
   Applied applied();
 

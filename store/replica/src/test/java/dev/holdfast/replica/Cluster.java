@@ -207,7 +207,11 @@ public final class Cluster implements AutoCloseable {
   /// Gives the request an id, as a client does, so that it survives a change of leader.
   public Committed submit(Command command) {
     Request.Key key = new Request.Key(UUID.randomUUID().toString(), Digest.ofContent(new byte[0]));
-    return submit(new Request(Optional.of(key), "tester", "", command));
+    Committed committed = submit(new Request(Optional.of(key), "tester", "", command));
+    // The answer to a retry has no index, and tests wait for one that contains the change.
+    return committed.index() > 0 || !committed.reply().repeat()
+        ? committed
+        : new Committed(node(leader()).applied().index(), 0, committed.reply(), Duration.ZERO);
   }
 
   private Optional<Committed> attempt(Request request) {

@@ -283,7 +283,7 @@ class FailureTest {
         .isInstanceOf(StorageException.class)
         .hasMessageMatching(
             "(?s)entry 0 is in no snapshot that can be read and not in the log: the Raft log begins"
-                + " with entry \\d+; snapshot .* is damaged: its digest is .* where .* is"
+                + " with entry \\d+; snapshot .* is damaged: its CRC is .* where .* is"
                 + " expected.*restore it from this node's own disk.*");
     assertThat(snapshots()).isNotEmpty();
   }

@@ -114,9 +114,15 @@ record KeptDirectory(Path directory) {
 
   private static void guardSnapshot(Path file) throws IOException {
     byte[] snapshot = Files.readAllBytes(file);
-    byte[] guarded = Arrays.copyOf(snapshot, snapshot.length - Digest.OCTETS);
-    byte[] sha = Digest.ofContent(guarded).toBytes();
-    System.arraycopy(sha, 0, snapshot, guarded.length, sha.length);
+    if (new String(snapshot, 0, 16, StandardCharsets.US_ASCII).endsWith("crc")) {
+      int end = snapshot.length - Integer.BYTES;
+      CRC32C crc = new CRC32C();
+      crc.update(snapshot, 0, end);
+      ByteBuffer.wrap(snapshot).putInt(end, (int) crc.getValue());
+    } else {
+      int end = snapshot.length - Digest.OCTETS;
+      ByteBuffer.wrap(snapshot).put(end, Digest.ofContent(Arrays.copyOf(snapshot, end)).toBytes());
+    }
     Files.write(file, snapshot);
   }
 

@@ -155,7 +155,7 @@ class ReplicationTest {
   }
 
   @Test
-  void aRepeatedRequestIsExecutedOnce() {
+  void aRepeatedRequestIsExecutedOnceAndGetsNoLogEntry() {
     Request request = Story.keyed("once", Story.put(Story.endpoint(3), 7));
 
     Committed first = cluster.submit(request);
@@ -163,6 +163,7 @@ class ReplicationTest {
 
     assertThat(first.reply().repeat()).isFalse();
     assertThat(second.reply().repeat()).isTrue();
+    assertThat(second.index()).isZero();
     assertThat(second.reply().outcome()).isEqualTo(first.reply().outcome());
     assertThat(second.reply().revision()).isEqualTo(first.reply().revision());
   }

@@ -169,6 +169,36 @@ class ExchangeTest {
   }
 
   @Test
+  void doesNotStartACallWhoseDeadlinePassedWhileItWaited() {
+    AtomicInteger arrived = new AtomicInteger();
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    one.replica()
+        .fail(_ -> {
+          arrived.incrementAndGet();
+          gate.join();
+          return Optional.empty();
+        });
+    ExchangeClient carrier = carrier();
+    carrier.add(PUT.getFullMethodName(), put("a.example.", "192.0.2.1"), 0);
+    CompletableFuture<CarriedResult> abandoned =
+        carrier.add(PUT.getFullMethodName(), put("b.example.", "192.0.2.2"), 1);
+    // The node answers this call at once, after it has queued the two before it.
+    CompletableFuture<CarriedResult> last = carrier.add("No/Call", get("a.example."), 0);
+    carrier.send();
+    last.join();
+
+    await()
+        .pollDelay(Duration.ofMillis(5))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> arrived.get() == 1);
+    gate.complete(null);
+
+    assertThat(abandoned.join().getStatus().getCode())
+        .isEqualTo(io.grpc.Status.Code.DEADLINE_EXCEEDED.value());
+    assertThat(arrived).hasValue(1);
+  }
+
+  @Test
   void aWaitingReadDoesNotBlockLaterCalls() {
     one.planner().importZone();
     ExchangeClient carrier = carrier();

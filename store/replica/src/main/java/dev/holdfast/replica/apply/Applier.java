@@ -8,6 +8,7 @@ import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.codec.LogEntry;
+import dev.holdfast.replica.consistency.AppliedEntry;
 import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.format.FormatGate;
 import dev.holdfast.replica.heap.HeapForecast;
@@ -97,13 +98,17 @@ public final class Applier {
       throw failed;
     }
     publish(at, effect.state(), effect.steps());
-    sums.applied(at.index(), before, effect.state());
+    sums.applied(new AppliedEntry(at.index(), effect.requests(), before, effect.state()));
     return new EntryOutcomes(
         at.index(), effect.replies(), Duration.ofNanos(System.nanoTime() - effect.begunNanos()));
   }
 
   private record Effect(
-      State state, List<Replica.Step> steps, List<Reply> replies, long begunNanos) {}
+      List<Request> requests,
+      State state,
+      List<Replica.Step> steps,
+      List<Reply> replies,
+      long begunNanos) {}
 
   /// Computes what the entry does. This changes no state, so a failure leaves `before` intact.
   private Effect attempt(LogPosition at, Supplier<LogEntry> decoding, State before)
@@ -126,7 +131,7 @@ public final class Applier {
         state = step.state();
       }
       attempts.succeeded();
-      return new Effect(state, steps, replies, begun);
+      return new Effect(entry.requests(), state, steps, replies, begun);
     } catch (RuntimeException | Error broken) {
       throw attempts.failed(broken);
     }
@@ -137,7 +142,7 @@ public final class Applier {
   public void skip(LogPosition at) throws IOException {
     State state = publication.applied().state();
     publish(at, state, List.of());
-    sums.applied(at.index(), state, state);
+    sums.applied(new AppliedEntry(at.index(), List.of(), state, state));
   }
 
   /// Replaces the state with that of a snapshot from another node. Listeners get one step in which

@@ -1,5 +1,7 @@
 package dev.holdfast.replica.codec;
 
+import com.dynatrace.hash4j.hashing.HashValue128;
+import com.dynatrace.hash4j.hashing.Hasher128;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -170,8 +172,13 @@ final class ItemEncoder {
     return length;
   }
 
-  /// Has the item that was written last hashed.
-  void update(MessageDigest digest) {
+  /// The hash of the item that was written last.
+  HashValue128 hash(Hasher128 hasher) {
+    return hasher.hashBytesTo128Bits(bytes, 0, length);
+  }
+
+  byte[] hash(MessageDigest digest) {
     digest.update(bytes, 0, length);
+    return digest.digest();
   }
 }

@@ -7,15 +7,18 @@ import dev.holdfast.replica.LowPriority;
 import dev.holdfast.replica.codec.StateSum;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The checksum of this node's state at each recent log index, computed beside the apply thread.
+/// The checksum of this node's state at recent log indexes, computed beside the apply thread. Under
+/// a load of direct writes it skips most indexes, as [AppliedEntry] decides.
 ///
 /// The sum is updated by what each entry changed. The first sum, over the whole state, is computed
 /// by another thread, so that a node with a large state neither starts later nor stops applying;
@@ -33,12 +36,18 @@ public final class StateSums implements AutoCloseable {
   /// costs more than the checksum of a small change.
   private static final Duration GATHER = Duration.ofMillis(10);
 
+  /// Entries that wait get their checksum when no further one comes for this long.
+  private static final Duration AT_REST = Duration.ofMillis(200);
+
   /// The number of recent log indices whose checksums are kept.
   private static final int KEPT = 8192;
 
   private sealed interface Work {}
 
-  private record Entry(long index, State before, State after) implements Work {}
+  private record Entry(AppliedEntry applied) implements Work {}
+
+  /// No entry has come for [#AT_REST].
+  private record Rest() implements Work {}
 
   private record Beginning(long index, State state) implements Work {}
 
@@ -62,6 +71,7 @@ public final class StateSums implements AutoCloseable {
   private long run;
   private long last;
   private State state;
+  private Optional<AppliedEntry> waiting = Optional.empty();
   private StateSum carried = StateSum.ZERO;
   private Optional<StateSum> base = Optional.empty();
   private boolean isRunning;
@@ -79,8 +89,8 @@ public final class StateSums implements AutoCloseable {
   }
 
   /// An entry was applied. Called for every index, on the apply thread.
-  public void applied(long index, State before, State after) {
-    put(new Entry(index, before, after));
+  public void applied(AppliedEntry entry) {
+    put(new Entry(entry));
   }
 
   /// The state was replaced by another one.
@@ -106,7 +116,7 @@ public final class StateSums implements AutoCloseable {
     Work work = queue.poll();
     if (work == null) {
       Thread.sleep(GATHER);
-      work = queue.take();
+      work = awaitWork();
     }
     try {
       carryOut(work);
@@ -116,30 +126,68 @@ public final class StateSums implements AutoCloseable {
     }
   }
 
+  private Work awaitWork() throws InterruptedException {
+    return isCurrent()
+        ? queue.take()
+        : Objects.requireNonNullElseGet(
+            queue.poll(AT_REST.toNanos(), TimeUnit.NANOSECONDS), Rest::new);
+  }
+
   private void carryOut(Work work) {
     switch (work) {
-      case Entry entry -> add(entry);
+      case Entry(AppliedEntry entry) -> add(entry);
+      case Rest _ -> sumWaiting();
       case Beginning beginning -> begin(beginning);
-      case Recount _ -> count();
+      case Recount _ -> {
+        sumWaiting();
+        count();
+      }
       case Counted counted -> take(counted);
       case NotCounted failed -> giveUp(failed);
     }
   }
 
-  private void add(Entry entry) {
+  private void add(AppliedEntry entry) {
     if (isUnasked()) {
       begin(new Beginning(entry.index(), entry.after()));
-      return;
+    } else if (!StateSum.haveOneHash(entry.before(), entry.after())) {
+      begin(new Beginning(entry.index(), entry.after()));
+      count();
+    } else {
+      boolean waits = (entry.showsLoad() || !isCurrent()) && entry.mayWait();
+      synchronized (this) {
+        waiting = Optional.of(waiting.map(entry::since).orElse(entry));
+      }
+      if (!waits) {
+        sumWaiting();
+      }
     }
+  }
+
+  private void sumWaiting() {
+    waiting().ifPresent(this::sum);
+  }
+
+  private void sum(AppliedEntry entries) {
     StateSum changed =
-        entry.before() == entry.after()
+        entries.before() == entries.after()
             ? StateSum.ZERO
-            : StateSum.difference(entry.before(), entry.after());
+            : StateSum.difference(entries.before(), entries.after());
     synchronized (this) {
       carried = carried.plus(changed);
-      state = entry.after();
-      keep(entry.index());
+      state = entries.after();
+      waiting = Optional.empty();
+      keep(entries.index());
     }
+  }
+
+  private synchronized Optional<AppliedEntry> waiting() {
+    return waiting;
+  }
+
+  /// Whether no entry waits for its checksum.
+  public boolean isCurrent() {
+    return waiting().isEmpty();
   }
 
   /// Whether no full checksum exists or is being computed, so that there is none to update.
@@ -150,6 +198,7 @@ public final class StateSums implements AutoCloseable {
   private synchronized void begin(Beginning beginning) {
     run++;
     state = beginning.state();
+    waiting = Optional.empty();
     carried = StateSum.ZERO;
     Arrays.fill(indexAt, Long.MIN_VALUE);
     keep(beginning.index());
@@ -159,10 +208,12 @@ public final class StateSums implements AutoCloseable {
   }
 
   private synchronized void restart(Work broken) {
+    Optional<AppliedEntry> newest =
+        broken instanceof Entry(AppliedEntry entry) ? Optional.of(entry) : waiting;
     begin(
-        broken instanceof Entry entry
-            ? new Beginning(entry.index(), entry.after())
-            : new Beginning(last, state));
+        newest
+            .map(entry -> new Beginning(entry.index(), entry.after()))
+            .orElse(new Beginning(last, state)));
     count();
   }
 

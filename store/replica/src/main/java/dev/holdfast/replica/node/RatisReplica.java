@@ -41,6 +41,7 @@ import dev.holdfast.replica.port.PeerChannels;
 import dev.holdfast.replica.queue.LogBatcher;
 import dev.holdfast.replica.queue.PendingRequest;
 import dev.holdfast.replica.queue.ProposalQueue;
+import dev.holdfast.replica.queue.Repeats;
 import dev.holdfast.replica.ratis.EmbeddedRaft;
 import dev.holdfast.replica.ratis.LeaderContact;
 import dev.holdfast.replica.ratis.LogCache;
@@ -120,6 +121,7 @@ public final class RatisReplica implements Replica {
   private final RaftServer.Division division;
   private final RatisMembers members;
   private final LogBatcher batcher;
+  private final Repeats repeats = new Repeats(() -> applied().state());
   private final LeaderContact contact;
   private final ReadConfirmer confirmer;
   private final RecordedReads reads;
@@ -154,6 +156,19 @@ public final class RatisReplica implements Replica {
 
   @Override
   public CompletableFuture<Committed> submit(Request request) {
+    return submit(request, config.timing().submit());
+  }
+
+  @Override
+  public CompletableFuture<Committed> submit(Request request, Duration wantedFor) {
+    Optional<CompletableFuture<Committed>> repeat =
+        division.getInfo().isLeaderReady()
+            ? repeats.outcomeOf(request, wantedFor)
+            : Optional.empty();
+    return repeat.orElseGet(() -> admit(request, wantedFor));
+  }
+
+  private CompletableFuture<Committed> admit(Request request, Duration wantedFor) {
     EncodedRequest encoded = EncodedRequest.of(request);
     if (encoded.size() > ProposalQueue.MAX_REQUEST_BYTES) {
       return CompletableFuture.failedFuture(
@@ -166,19 +181,20 @@ public final class RatisReplica implements Replica {
       return CompletableFuture.failedFuture(new AlarmException(alarm.get()));
     }
     return formatRefusal(request, encoded).isEmpty()
-        ? writeIfHeapAllows(request, encoded)
+        ? writeIfHeapAllows(request, encoded, wantedFor)
         : formatRounds
             .now(config.timing().submit())
             .thenCompose(_ ->
                 formatRefusal(request, encoded)
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> writeIfHeapAllows(request, encoded)));
+                    .orElseGet(() -> writeIfHeapAllows(request, encoded, wantedFor)));
   }
 
   /// Writes the request, unless some voter's heap is too small for it.
-  private CompletableFuture<Committed> writeIfHeapAllows(Request request, EncodedRequest encoded) {
-    if (!division.getInfo().isLeaderReady() || isRepeated(request)) {
-      return write(request, encoded);
+  private CompletableFuture<Committed> writeIfHeapAllows(
+      Request request, EncodedRequest encoded, Duration wantedFor) {
+    if (!division.getInfo().isLeaderReady() || hasUsedId(request)) {
+      return write(request, encoded, wantedFor);
     }
     boolean isRepair =
         !traits(request).admission().addsData()
@@ -187,7 +203,7 @@ public final class RatisReplica implements Replica {
       case HeapBudget.Room.Lacking lacking -> refuse(request, lacking);
       case HeapBudget.Room.Taken taken -> {
         // A dependent future wraps its failure, so callers get the original one.
-        CompletableFuture<Committed> written = write(request, encoded);
+        CompletableFuture<Committed> written = write(request, encoded, wantedFor);
         written.whenComplete((_, _) -> heap.applied(taken));
         yield written;
       }
@@ -212,10 +228,13 @@ public final class RatisReplica implements Replica {
     return refused;
   }
 
-  private CompletableFuture<Committed> write(Request request, EncodedRequest encoded) {
+  private CompletableFuture<Committed> write(
+      Request request, EncodedRequest encoded, Duration wantedFor) {
     PendingRequest pending =
-        new PendingRequest(encoded, traits(request).priority(), config.timing().submit());
+        new PendingRequest(
+            encoded, traits(request).priority(), config.timing().submit(), wantedFor);
     if (division.getInfo().isLeaderReady()) {
+      repeats.add(request, pending);
       batcher.add(pending);
     } else {
       pending.notDone(
@@ -239,15 +258,14 @@ public final class RatisReplica implements Replica {
   }
 
   /// The alarm that refuses the request, if there is one. The alarm of any voter counts, because
-  /// all voters must store the log. A repeated request is exempt, because it only gets its earlier
-  /// reply again.
+  /// all voters must store the log. A request with a used id is exempt, because it changes nothing.
   private Optional<Alarm> alarmAgainst(Request request, EncodedRequest encoded) {
-    return isRepeated(request)
+    return hasUsedId(request)
         ? Optional.empty()
         : checkups.gate().refusal(request, encoded.size(), applied().state());
   }
 
-  private boolean isRepeated(Request request) {
+  private boolean hasUsedId(Request request) {
     return request
         .key()
         .filter(key -> applied().state().requests().find(key.id()).isPresent())

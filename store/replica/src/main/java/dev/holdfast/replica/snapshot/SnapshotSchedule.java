@@ -19,6 +19,11 @@ final class SnapshotSchedule {
   /// between two of them, so that they never take more than a fair share of a machine.
   private static final int SNAPSHOTS_PER_APPLYING = 2;
 
+  /// Under load, a snapshot that takes more CPU time than this is not due by the number of
+  /// requests. Small writes reach that number long before [#APPLYING], and snapshots would take a
+  /// third as much CPU time as the writes themselves.
+  static final Duration COSTLY = Duration.ofMillis(300);
+
   private static final int PARTS_AT_REST = 4;
 
   private final ReplicaConfig.Retention retention;
@@ -54,8 +59,9 @@ final class SnapshotSchedule {
   /// @param lastTook the CPU time of writing the last snapshot
   synchronized boolean take(Duration lastTook) {
     long applying = Math.max(APPLYING.toNanos(), SNAPSHOTS_PER_APPLYING * lastTook.toNanos());
+    boolean countsRequests = atRest || lastTook.compareTo(COSTLY) <= 0;
     boolean due =
-        requests >= enough(retention.snapshotChanges())
+        (countsRequests && requests >= enough(retention.snapshotChanges()))
             || bytes >= enough(retention.snapshotBytes())
             || applyingNanos >= enough(applying);
     atRest = true;

@@ -136,7 +136,10 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   }
 
   private boolean isQuiet() {
-    return ledRounds == FIRST_COUNT && comparedIndex == sums.last() && disputed.isEmpty();
+    return ledRounds == FIRST_COUNT
+        && comparedIndex == sums.last()
+        && sums.isCurrent()
+        && disputed.isEmpty();
   }
 
   public ConsistencyCheck last() {

@@ -11,7 +11,12 @@ import java.util.TreeMap;
 /// @param members id and address of each
 public record DirectoryOwner(String cluster, String node, SortedMap<String, String> members) {
 
-  private static final String FORMAT = "1";
+  static final String FORMAT = "1";
+
+  /// The format of a directory that may have snapshots with a CRC. An earlier release would take
+  /// them for damaged, so this format makes it refuse the directory instead.
+  static final String FORMAT_WITH_CRCS = "2";
+
   private static final String MEMBER = "member.";
 
   public DirectoryOwner {
@@ -19,14 +24,14 @@ public record DirectoryOwner(String cluster, String node, SortedMap<String, Stri
   }
 
   /// The marker file's text.
-  String toText() {
+  String toText(String format) {
     StringBuilder text =
         new StringBuilder(
             """
             # Says that this directory holds the data of a node that has taken part in its cluster.
-            # Without it the node refuses to start. Written once; do not edit, do not copy to another node.
+            # Without it the node refuses to start; do not edit it, and do not copy it to another node.
             """);
-    line(text, "format", FORMAT);
+    line(text, "format", format);
     line(text, "cluster", cluster);
     line(text, "node", node);
     members.forEach((id, address) -> line(text, MEMBER + id, address));
@@ -39,10 +44,11 @@ public record DirectoryOwner(String cluster, String node, SortedMap<String, Stri
 
   /// The membership in a marker file's properties.
   static DirectoryOwner of(Properties marker) {
-    if (!FORMAT.equals(marker.getProperty("format"))) {
+    String format = marker.getProperty("format");
+    if (!FORMAT.equals(format) && !FORMAT_WITH_CRCS.equals(format)) {
       throw new StorageException(
-          "its format is %s, and this software reads %s only"
-              .formatted(marker.getProperty("format"), FORMAT));
+          "its format is %s, and this software reads %s and %s only; run the release that wrote it"
+              .formatted(format, FORMAT, FORMAT_WITH_CRCS));
     }
     SortedMap<String, String> members = new TreeMap<>();
     for (Map.Entry<Object, Object> entry : marker.entrySet()) {

@@ -221,7 +221,15 @@ public final class NodeDirectory implements AutoCloseable {
     AtomicFile.syncDirectory(raftCurrent().getParent());
     AtomicFile.syncDirectory(raft());
     if (!marker().exists()) {
-      marker().write(membership.toText());
+      marker().write(membership.toText(DirectoryOwner.FORMAT));
+    }
+  }
+
+  /// Keeps earlier releases out of this directory, before it gets a snapshot with a CRC.
+  private synchronized void markCrcSnapshots() throws IOException {
+    if (marker().exists()
+        && DirectoryOwner.FORMAT.equals(marker().properties().getProperty("format"))) {
+      marker().write(readMarker().toText(DirectoryOwner.FORMAT_WITH_CRCS));
     }
   }
 
@@ -282,7 +290,8 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   public SnapshotDirectory snapshots() {
-    return SnapshotDirectory.open(directory.resolve("snapshots"), membership.cluster());
+    return SnapshotDirectory.open(
+        directory.resolve("snapshots"), membership.cluster(), this::markCrcSnapshots);
   }
 
   public AppliedMark appliedMark() throws IOException {

@@ -26,13 +26,26 @@ public final class SnapshotDirectory {
   private final Path directory;
   private final String cluster;
 
-  private SnapshotDirectory(Path directory, String cluster) {
+  private final CrcMark mark;
+
+  /// Records that the data directory is about to get a snapshot with a CRC.
+  interface CrcMark {
+    void set() throws IOException;
+  }
+
+  private SnapshotDirectory(Path directory, String cluster, CrcMark mark) {
     this.directory = directory;
     this.cluster = cluster;
+    this.mark = mark;
+  }
+
+  /// Opens snapshots that are not part of a node's data directory.
+  public static SnapshotDirectory open(Path directory, String cluster) {
+    return open(directory, cluster, () -> {});
   }
 
   /// Opens the directory, creates it where it is missing, and removes unfinished files.
-  public static SnapshotDirectory open(Path directory, String cluster) {
+  static SnapshotDirectory open(Path directory, String cluster, CrcMark mark) {
     try {
       OwnerOnly.createDirectories(directory);
       try (Stream<Path> files = Files.list(directory)) {
@@ -44,7 +57,7 @@ public final class SnapshotDirectory {
       throw new StorageException(
           "snapshot directory %s cannot be used: %s".formatted(directory, e), e);
     }
-    return new SnapshotDirectory(directory, cluster);
+    return new SnapshotDirectory(directory, cluster, mark);
   }
 
   /// All snapshots, newest first.
@@ -76,8 +89,15 @@ public final class SnapshotDirectory {
   /// Writes a snapshot; when this returns it is complete and on disk.
   public Snapshot write(SnapshotHeader header, State state, WritePace pace) throws IOException {
     Path file = path(header.at());
+    markFor(header);
     SnapshotFile.write(file, header, state, pace);
     return new Snapshot(file, header.at());
+  }
+
+  private void markFor(SnapshotHeader header) throws IOException {
+    if (SnapshotChecksum.of(header) == SnapshotChecksum.CRC_32C) {
+      mark.set();
+    }
   }
 
   /// The file in which the pieces of a snapshot from another node are collected.
@@ -95,6 +115,7 @@ public final class SnapshotDirectory {
         throw new StorageException(
             "snapshot %s is of %s where %s was asked for".formatted(part, header.at(), at));
       }
+      markFor(header);
     } catch (StorageException refused) {
       Files.deleteIfExists(part);
       throw refused;

@@ -14,24 +14,21 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.FileInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.TreeMap;
 
 /// The form of a snapshot file: sixteen bytes that name it, the header, the state as a stream of
-/// records, and the SHA-256 of everything before it. Written and read in one pass, whatever its
-/// size.
+/// records, and the [SnapshotChecksum] of everything before it. Written and read in one pass,
+/// whatever its size.
 final class SnapshotFile {
 
-  private static final byte[] MAGIC = "holdfast-snapsh\n".getBytes(StandardCharsets.US_ASCII);
   private static final int BUFFER_BYTES = 1 << 16;
 
   /// How much of the heap a state may take while it is read: beyond that a JVM only collects
@@ -47,36 +44,40 @@ final class SnapshotFile {
 
   private static void write(OutputStream file, SnapshotHeader header, State state)
       throws IOException {
-    MessageDigest sha = Digest.sha256();
-    OutputStream out = new BufferedOutputStream(new DigestOutputStream(file, sha), BUFFER_BYTES);
-    out.write(MAGIC);
+    SnapshotChecksum kind = SnapshotChecksum.of(header);
+    SnapshotChecksum.Running checksum = kind.begin();
+    OutputStream out = new BufferedOutputStream(new Summed(file, checksum), BUFFER_BYTES);
+    out.write(kind.magic());
     encode(header).writeDelimitedTo(out);
     StateWriter.write(state, out);
     out.flush();
-    file.write(sha.digest());
+    file.write(checksum.result());
   }
 
-  /// The header of a file whose digest is right.
+  /// The header of a file whose checksum is right.
   ///
   /// @throws DamagedSnapshotException if it is not
   /// @throws StorageException if the file is of a version this software does not read
   static SnapshotHeader verify(Path file) {
     try (InputStream in = open(file)) {
-      long left = Files.size(file) - Digest.OCTETS;
-      if (left < MAGIC.length) {
-        throw damaged(file, "it has only %d bytes".formatted(left + Digest.OCTETS));
+      long size = Files.size(file);
+      if (size < SnapshotChecksum.MAGIC_BYTES + Digest.OCTETS) {
+        throw damaged(file, "it has only %d bytes".formatted(size));
       }
-      MessageDigest sha = Digest.sha256();
+      SnapshotChecksum kind = readMagic(file, in);
+      SnapshotChecksum.Running checksum = kind.begin();
+      checksum.update(kind.magic(), 0, SnapshotChecksum.MAGIC_BYTES);
       byte[] buffer = new byte[BUFFER_BYTES];
-      while (left > 0) {
-        int read = in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
-        sha.update(buffer, 0, read);
-        left -= read;
+      for (long left = size - SnapshotChecksum.MAGIC_BYTES - kind.bytes();
+          left > 0;
+          left -= buffer.length) {
+        checksum.update(buffer, 0, in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
       }
-      Digest expected = Digest.of(in.readNBytes(Digest.OCTETS));
-      Digest found = Digest.of(sha.digest());
+      String expected = HexFormat.of().formatHex(in.readNBytes(kind.bytes()));
+      String found = HexFormat.of().formatHex(checksum.result());
       if (!found.equals(expected)) {
-        throw damaged(file, "its digest is %s where %s is expected".formatted(found, expected));
+        throw damaged(
+            file, "its %s is %s where %s is expected".formatted(kind.word(), found, expected));
       }
     } catch (IOException e) {
       throw new StorageException("snapshot %s cannot be read: %s".formatted(file, e), e);
@@ -102,7 +103,7 @@ final class SnapshotFile {
               });
       return read.with(Rules.of(format));
     } catch (IOException | CodecException e) {
-      throw damaged(file, "its digest is right, but " + e.getMessage());
+      throw damaged(file, "its checksum is right, but " + e.getMessage());
     }
   }
 
@@ -126,10 +127,13 @@ final class SnapshotFile {
     }
   }
 
+  private static SnapshotChecksum readMagic(Path file, InputStream in) throws IOException {
+    return SnapshotChecksum.of(in.readNBytes(SnapshotChecksum.MAGIC_BYTES))
+        .orElseThrow(() -> damaged(file, "it does not begin as one"));
+  }
+
   private static SnapshotHeader readHeader(Path file, DataInputStream in) throws IOException {
-    if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-      throw damaged(file, "it does not begin as one");
-    }
+    readMagic(file, in);
     SnapshotFormat.SnapshotHeader header = SnapshotFormat.SnapshotHeader.parseDelimitedFrom(in);
     int version = header == null ? 0 : header.getFormatVersion();
     if (version < Formats.OLDEST || version > Formats.NEWEST) {
@@ -170,5 +174,27 @@ final class SnapshotFile {
 
   private static DamagedSnapshotException damaged(Path file, String how) {
     return new DamagedSnapshotException("snapshot %s is damaged: %s".formatted(file, how));
+  }
+
+  /// Adds all that is written to a checksum.
+  private static final class Summed extends FilterOutputStream {
+
+    private final SnapshotChecksum.Running checksum;
+
+    Summed(OutputStream file, SnapshotChecksum.Running checksum) {
+      super(file);
+      this.checksum = checksum;
+    }
+
+    @Override
+    public void write(int octet) throws IOException {
+      write(new byte[] {(byte) octet}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      checksum.update(bytes, offset, length);
+      out.write(bytes, offset, length);
+    }
   }
 }

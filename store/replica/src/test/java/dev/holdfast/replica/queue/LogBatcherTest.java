@@ -101,7 +101,8 @@ class LogBatcherTest {
   }
 
   private CompletableFuture<Committed> submit(EncodedRequest request, Priority lane) {
-    PendingRequest write = new PendingRequest(request, lane, Duration.ofMinutes(1));
+    PendingRequest write =
+        new PendingRequest(request, lane, Duration.ofMinutes(1), Duration.ofMinutes(1));
     batcher.add(write);
     return write.future();
   }

@@ -80,4 +80,20 @@ class SnapshotScheduleTest {
     due.applied(1, 100, 1);
     assertThat(due.take(Duration.ZERO)).isFalse();
   }
+
+  @Test
+  void aCostlySnapshotIsDueByTheNumberOfRequestsOnlyInAnIdleStore() {
+    Duration costly = SnapshotSchedule.COSTLY.plusNanos(1);
+    assertThat(afterManyRequests().take(SnapshotSchedule.COSTLY)).isTrue();
+
+    SnapshotSchedule due = afterManyRequests();
+    assertThat(due.take(costly)).isFalse();
+    assertThat(due.take(costly)).isTrue();
+  }
+
+  private static SnapshotSchedule afterManyRequests() {
+    SnapshotSchedule due = after(0, Duration.ZERO);
+    due.applied((int) ReplicaConfig.Retention.DEFAULT.snapshotChanges(), 100, 1);
+    return due;
+  }
 }

@@ -3,6 +3,8 @@ package dev.holdfast.replica.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.testing.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -176,7 +178,27 @@ class NodeDirectoryTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(StorageException.class)
-        .hasMessageContaining("its format is 9, and this software reads 1 only");
+        .hasMessageContaining("its format is 9, and this software reads 1 and 2 only");
+  }
+
+  @Test
+  void theFirstSnapshotWithACrcKeepsEarlierReleasesOut() throws IOException {
+    initialise();
+    Path marker = data().resolve(NodeDirectory.MARKER);
+
+    writeSnapshot(Feature.SNAPSHOT_CRCS.format() - 1);
+    assertThat(marker).content().contains("format=1\n");
+    writeSnapshot(Feature.SNAPSHOT_CRCS.format());
+    assertThat(marker).content().contains("format=2\n", "node=n1\n");
+    open().close();
+  }
+
+  private void writeSnapshot(int format) throws IOException {
+    try (NodeDirectory directory = open()) {
+      SnapshotHeader header =
+          new SnapshotHeader(format, "c", new LogPosition(1, format), new TreeMap<>());
+      directory.snapshots().write(header, State.EMPTY, WritePace.hurried());
+    }
   }
 
   @Test

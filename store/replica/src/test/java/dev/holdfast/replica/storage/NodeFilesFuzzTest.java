@@ -33,7 +33,8 @@ class NodeFilesFuzzTest {
 
   static Stream<byte[]> files() {
     return Stream.of(
-            MEMBERSHIP.toText(),
+            MEMBERSHIP.toText(DirectoryOwner.FORMAT),
+            MEMBERSHIP.toText(DirectoryOwner.FORMAT_WITH_CRCS),
             """
             # members
             index=7

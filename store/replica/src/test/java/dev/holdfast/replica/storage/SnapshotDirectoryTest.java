@@ -3,6 +3,7 @@ package dev.holdfast.replica.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A snapshot is the state that was written, or it is refused.
 class SnapshotDirectoryTest {
@@ -29,9 +32,16 @@ class SnapshotDirectoryTest {
   }
 
   private Snapshot write(String cluster, long term, long index) throws IOException {
+    return write(Formats.NEWEST, cluster, term, index);
+  }
+
+  private Snapshot write(int format, String cluster, long term, long index) throws IOException {
     return directory.write(
         new SnapshotHeader(
-            1, cluster, new LogPosition(term, index), new TreeMap<>(Map.of("n1", "127.0.0.1:1"))),
+            format,
+            cluster,
+            new LogPosition(term, index),
+            new TreeMap<>(Map.of("n1", "127.0.0.1:1"))),
         state,
         WritePace.throttled());
   }
@@ -60,9 +70,13 @@ class SnapshotDirectoryTest {
     assertThat(directory.newestFirst()).extracting(it -> it.at().index()).containsExactly(100L);
   }
 
-  @Test
-  void detectsEveryDamagedOctet() throws IOException {
-    Snapshot written = write("c", 3, 17);
+  @ParameterizedTest
+  @CsvSource({
+    "8, digest is [0-9a-f]{64} where [0-9a-f]{64}",
+    "9, CRC is [0-9a-f]{8} where [0-9a-f]{8}"
+  })
+  void detectsEveryDamagedOctet(int format, String mismatch) throws IOException {
+    Snapshot written = write(format, "c", 3, 17);
     byte[] whole = Files.readAllBytes(written.file());
     for (int at = 0; at < whole.length; at += 53) {
       byte[] damaged = whole.clone();
@@ -71,8 +85,8 @@ class SnapshotDirectoryTest {
       assertThatThrownBy(() -> directory.content(written).state())
           .isInstanceOf(DamagedSnapshotException.class)
           .hasMessageMatching(
-              "snapshot .*snapshot-0000000000000000017-3 is damaged: its digest is [0-9a-f]{64}"
-                  + " where [0-9a-f]{64} is expected");
+              "snapshot .*snapshot-0000000000000000017-3 is damaged: "
+                  + (at == 0 ? "it does not begin as one" : "its " + mismatch + " is expected"));
     }
   }
 

@@ -161,11 +161,14 @@ public final class Changes {
   private Optional<Request.Key> key(Message message, RequestHeader header, String caller) {
     Optional<Request.Key> key = RequestKeys.of(message, header, caller);
     State now = replica.applied().state();
-    return key.flatMap(own -> new VisibleRequests(now, caller, false).find(own.id()))
+    // Finding the caller of a stored request scans the audit log, so that comes last.
+    return key.flatMap(own ->
+            now.requests().find(own.id()).filter(stored -> !stored.body().equals(own.body())))
         .flatMap(stored ->
             RequestKeys.otherForms(message, header, caller)
                 .filter(form -> form.body().equals(stored.body()))
                 .findFirst())
+        .filter(form -> new VisibleRequests(now, caller, false).find(form.id()).isPresent())
         .or(() -> key);
   }
 
@@ -263,7 +266,7 @@ public final class Changes {
     WaitLimit timeout = WaitLimit.ofThisCall();
     ChangeSpans spans = ChangeSpans.begin(request);
     timeout
-        .limit(replica.submit(request))
+        .limit(replica.submit(request, timeout.left()))
         .whenCompleteAsync(
             (committed, failure) ->
                 answer.give(() -> {
@@ -286,7 +289,7 @@ public final class Changes {
     judge(request);
     WaitLimit timeout = WaitLimit.ofThisCall();
     ChangeSpans spans = ChangeSpans.begin(request);
-    CompletableFuture<Committed> log = replica.submit(request);
+    CompletableFuture<Committed> log = replica.submit(request, timeout.left());
     return () -> accepted(request, commit(request, log, timeout, spans), expected);
   }
 

@@ -32,16 +32,13 @@ public record SecondaryLimits(Supplier<List<Secondary>> secondaries) {
 
   /// Warnings about a change of a zone that has secondaries.
   public List<String> warnings(Command command, State after) {
-    List<Secondary> known = secondaries.get();
-    if (known.isEmpty()) {
-      return List.of();
-    }
     List<WrittenSet> large =
         WrittenSet.of(command, after).filter(SecondaryLimits::isLarge).toList();
     if (large.isEmpty()) {
       return List.of();
     }
-    Set<DomainName> copied = known.stream().map(Secondary::zone).collect(Collectors.toSet());
+    Set<DomainName> copied =
+        secondaries.get().stream().map(Secondary::zone).collect(Collectors.toSet());
     return large.stream()
         .filter(one ->
             after

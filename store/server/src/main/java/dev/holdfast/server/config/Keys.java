@@ -148,8 +148,8 @@ final class Keys {
           ValueTypes.count(100, 100_000_000),
           "100000",
           "The node writes a snapshot after this many changes, or after a quarter of them"
-              + " while it is idle. At a restart, it applies all changes after the last snapshot"
-              + " again.");
+              + " while it is idle. Under load, a large store goes by the CPU time of its changes"
+              + " instead. At a restart, the node applies all changes after the last snapshot again.");
   static final Key<Long> LOG_KEPT =
       key(
           "replication.log_kept",

@@ -5,10 +5,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.rpc.Status.Builder;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.server.call.CallDeadline;
 import dev.holdfast.server.call.UnexpectedFailure;
 import dev.holdfast.v1.CarriedResult;
 import io.grpc.Attributes;
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -73,10 +75,17 @@ final class MultiplexedServerCall<Q, R> extends ServerCall<Q, R> {
     return false;
   }
 
-  /// Delivers the request to the service, and signals that no other follows.
+  /// Delivers the request to the service, and signals that no other follows. A call whose deadline
+  /// has passed is not started, as with an ordinary gRPC call.
   void receive(ByteString octets) {
     Context before = context.attach();
     try {
+      if (CallDeadline.ofThisCall().filter(Deadline::isExpired).isPresent()) {
+        close(
+            Status.DEADLINE_EXCEEDED.withDescription("the deadline passed before the call began"),
+            new Metadata());
+        return;
+      }
       Listener<Q> to = listener.orElseThrow();
       to.onMessage(parse(octets));
       to.onHalfClose();
