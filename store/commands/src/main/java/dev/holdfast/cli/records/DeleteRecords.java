@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes one record set of a name or, without TYPE, all of its record sets.",
       "The guard never-empty refuses to delete a name's last addresses or its last"
-          + " record set. To do that, add --override and --reason."
+          + " record set. TXT records do not count. To delete them anyway, add --override and --reason."
     },
     footer = {
       "  holdfast records delete api.eu.example. TXT",
