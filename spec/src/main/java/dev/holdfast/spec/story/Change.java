@@ -25,6 +25,6 @@ public record Change(Place place, Value before, Value after) {
       return;
     }
     parts.forEach(
-        (key, part) -> addLines(path + "." + key, old.at(key).orElseThrow(), part, lines));
+        (key, part) -> addLines(Place.path(path, key), old.at(key).orElseThrow(), part, lines));
   }
 }

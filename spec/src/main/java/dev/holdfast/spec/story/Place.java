@@ -7,6 +7,11 @@ public record Place(String variable, String key) {
 
   @Override
   public String toString() {
-    return key.isEmpty() ? variable : variable + "." + key;
+    return key.isEmpty() ? variable : path(variable, key);
+  }
+
+  /// The path of a part. After the final dot of a DNS name, a space is easier to read.
+  static String path(String whole, String key) {
+    return whole + (whole.endsWith(".") ? " " : ".") + key;
   }
 }

@@ -24,7 +24,7 @@ final class StoryFigure {
   private static final int MAX_LABELLED_STEPS = 100;
   private static final int MAX_ACTORS = 16;
   private static final int MAX_VALUE_LANES = 30;
-  private static final int MAX_LABEL_LINES = 4;
+  private static final int MAX_LABEL_LINES = 5;
   private static final int MAX_LABEL_CHARS = 24;
   private static final int MAX_NAME_CHARS = 34;
   private static final String OTHERS = "all others";

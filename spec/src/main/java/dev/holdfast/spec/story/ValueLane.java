@@ -47,7 +47,7 @@ record ValueLane(Place place, String name, NavigableMap<Integer, Value> values) 
       return Map.of(path, value);
     }
     Map<String, Value> fields = new LinkedHashMap<>();
-    value.parts().forEach((key, part) -> fields.putAll(fields(path + "." + key, part)));
+    value.parts().forEach((key, part) -> fields.putAll(fields(Place.path(path, key), part)));
     return fields;
   }
 }
