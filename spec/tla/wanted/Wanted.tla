@@ -294,19 +294,40 @@ WriteByHand(edits) ==
                                       !.isRepaired   = @ \/ repairs]
 
 -----------------------------------------------------------------------------
-(* The witness.  No rule of the store reads it.                            *)
+(* The witness is an observer's notes on what people did and how the names *)
+(* changed.  No rule of the store reads it, and it uses none of the rules. *)
 (*                                                                         *)
-(*   tried     the names whose definitions the running rollout has changed  *)
+(*   last      name -> its last change; see Noted                          *)
+(*   piled     whether a name was edited twice without an undo in between  *)
+(*   tried     the names whose definitions the running rollout has changed *)
+(*   moved     whether it has edited a name since its gate last passed     *)
 (*   passed    whether the gate has passed in this rollout                 *)
 (*   banned    the pairs <<name, definition>> that were refused or undone  *)
 (*   byHand    the pairs <<name, type>> that people have changed           *)
 (*   preview   the preview of the last drain, until something else changes *)
+(*   misled    whether a refresh has given another answer than its preview *)
 
-Unseen == [tried |-> {}, passed |-> FALSE, banned |-> {}, byHand |-> {}, preview |-> <<>>]
+Unseen == [last  |-> [n \in Own |-> [isEdit |-> FALSE, was |-> Nothing, at |-> 0, plan |-> 0]], piled |-> FALSE,
+           tried |-> {}, moved |-> FALSE, passed |-> FALSE, banned |-> {}, byHand |-> {},
+           preview |-> <<>>, misled |-> FALSE]
 Stale  == [witness EXCEPT !.preview = <<>>]
 
+Rewritten   == {n \in Own : live'[n].wanted # live[n].wanted}
 Redefined   == {n \in Own : live'[n].wanted.A # live[n].wanted.A}
 Bans(names) == {<<n, live[n].wanted.A>> : n \in {n \in names : live[n].wanted.A # Start}}
+
+(* Whether `wanted` is what n had before its last edit, and plan p was     *)
+(* made within an hour of that edit.                                       *)
+TakesBack(p, n, wanted) ==
+    LET last == witness.last[n] IN last.isEdit /\ last.was = wanted /\ last.at >= plans[p].at
+
+(* The witness after a step of plan p, which is 0 for other writers.  The  *)
+(* step edits the names `edited`, and undoes something at the other names  *)
+(* that it changes.                                                        *)
+Noted(p, edited) ==
+    [Stale EXCEPT
+        !.last  = [n \in Rewritten |-> [isEdit |-> n \in edited, was |-> live[n].wanted, at |-> now, plan |-> p]] @@ @,
+        !.piled = @ \/ \E n \in edited : witness.last[n].isEdit]
 
 -----------------------------------------------------------------------------
 (* The work of the programs *)
@@ -361,7 +382,9 @@ EnactPlan(p, slice) ==
                                 isRepaired   |-> rollOut.isRepaired,
                                 changed      |-> rollOut.changed + Cardinality(counted),
                                 copies       |-> copies @@ [n \in counted |-> live[n].wanted]]
-            /\ witness' = [Stale EXCEPT !.tried = If(Staged, (@ \cup Redefined) \ returned)]
+    /\ \E back \in {{n \in Rewritten : TakesBack(p, n, live'[n].wanted)}} :
+          witness' = [Noted(p, Rewritten \ back) EXCEPT !.tried = If(Staged, (@ \cup Redefined) \ back),
+                                                        !.moved = Staged /\ (@ \/ Rewritten # back)]
     /\ UNCHANGED <<worldVars, disturbed>>
 
 (* The leader lets the answer of a name follow the facts.  The fence       *)
@@ -371,7 +394,8 @@ Refresh(n) ==
     /\ Store(n :> [Refreshed(live, n, facts) EXCEPT
                       !.generation = Drawn, !.fence = IF RefreshKeepsFence THEN @ ELSE Drawn],
              Drawn)
-    /\ UNCHANGED <<worldVars, disturbed, plans, spent, rollOut, witness>>
+    /\ witness' = [witness EXCEPT !.misled = n \in DOMAIN witness.preview /\ live'[n].answer # witness.preview[n]]
+    /\ UNCHANGED <<worldVars, disturbed, plans, spent, rollOut>>
 
 IsToBeChecked(a) ==
     \E n \in Own : \/ a \in Members(live[n].wanted.A)
@@ -400,9 +424,9 @@ PassGate ==
     /\ CanPass
     /\ IF rollOut.isFirstStage /\ rollOut.changed > 0
        THEN /\ rollOut' = [rollOut EXCEPT !.isFirstStage = rollOut.isRepaired, !.isRepaired = FALSE, !.changed = 0]
-            /\ witness' = [witness EXCEPT !.passed = TRUE]
+            /\ witness' = [witness EXCEPT !.passed = TRUE, !.moved = FALSE]
        ELSE /\ rollOut' = NoRollOut
-            /\ witness' = [witness EXCEPT !.passed = FALSE, !.tried = {}]
+            /\ witness' = [witness EXCEPT !.passed = FALSE, !.moved = FALSE, !.tried = {}]
     /\ UNCHANGED <<worldVars, disturbed, lastGeneration, plans, live, spent>>
 
 (* An operator lets plans go on after an abort.                            *)
@@ -474,8 +498,8 @@ Put(n, type) ==
           /\ ~IsTooFast(live[n], wanted)
           /\ WriteByHand(n :> [wanted |-> wanted, mark |-> MarkAfterHand(n, wanted),
                                rejected |-> live[n].rejected, isUndo |-> FALSE])
-    /\ witness' = [Stale EXCEPT !.byHand = @ \cup {<<n, type>>}, !.tried = @ \ Redefined,
-                                !.banned = If(type = "TXT", @)]
+    /\ witness' = [Noted(0, {n}) EXCEPT !.byHand = @ \cup {<<n, type>>}, !.tried = @ \ Redefined,
+                                        !.banned = If(type = "TXT", @)]
     /\ UNCHANGED worldVars
 
 (* An operator gives a name back to the planner.  A value that was         *)
@@ -527,8 +551,8 @@ RollBack(p) ==
         LET names == {n \in changed : RollBackOutlivesRefresh \/ live[n].generation = live[n].fence}
             wrong == {n \in changed : Undone(p, n).A # Done(p, n).A /\ files = plans[p].version}
         IN  /\ WriteByHand(TLCEval([n \in names |-> UndoOf(p, n)]))
-            /\ witness' = [Stale EXCEPT !.byHand = @ \cup (names \X Types), !.tried = @ \ Redefined,
-                                        !.banned = {<<n, Done(p, n).A>> : n \in wrong} \ (Own \X {Start})]
+            /\ witness' = [Noted(0, {}) EXCEPT !.byHand = @ \cup (names \X Types), !.tried = @ \ Redefined,
+                                               !.banned = {<<n, Done(p, n).A>> : n \in wrong} \ (Own \X {Start})]
     /\ UNCHANGED worldVars
 
 (* The gate fails, or an operator aborts the rollout.  The names return to *)
@@ -541,7 +565,8 @@ AbortRollOut ==
                   rejected |-> live[n].rejected, isUndo |-> TRUE]], Drawn, 0, {})
     /\ rollOut' = [NoRollOut EXCEPT !.phase = "aborted",
                                     !.copies = Only(rollOut.copies, DOMAIN rollOut.copies \cap frozen)]
-    /\ witness' = [Stale EXCEPT !.banned = Bans(witness.tried \ frozen), !.tried = {}, !.passed = FALSE]
+    /\ witness' = [Noted(0, {}) EXCEPT !.banned = Bans(witness.tried \ frozen), !.tried = {},
+                                       !.moved = FALSE, !.passed = FALSE]
     /\ UNCHANGED worldVars
 
 (* An operator freezes a name, or ends its freeze.                         *)
@@ -691,19 +716,36 @@ AnswerHasCause ==
        \/ \A n \in Own \ Redefined : IsDue(n) \/ (UNCHANGED live[n].answer /\ ~IsDue(n)')]_vars
 
 -----------------------------------------------------------------------------
-(* Containment *)
+(* Containment.  This property, Truth and UndoIsFree speak only of what an *)
+(* observer has: the files, the facts, the witness, what the store shows,  *)
+(* and which commands it accepts.  If they used the operators of the       *)
+(* rules, a wrong operator would make the same mistake in the rule and in  *)
+(* its test.                                                               *)
+
+IsUntouched(n) == \A t \in Types : <<n, t>> \notin witness.byHand
+
+(* What an entry of the files asks for at n.                               *)
+Asked(entry, n) == [t \in Types |-> IF entry[t] = "kept" THEN live[n].wanted[t] ELSE entry[t]]
+
+(* The names of plan p that neither this plan nor a newer write has        *)
+(* reached.                                                                *)
+Pending(p) == {n \in DOMAIN plans[p].entries : live[n].fence < plans[p].generation}
+
+HasPendingEdit(p) ==
+    \E n \in Pending(p) : \E asked \in {Asked(plans[p].version[n], n)} :
+        IsUntouched(n) /\ asked # live[n].wanted /\ ~TakesBack(p, n, asked)
 
 IsContained ==
     /\ Cardinality(witness.tried) > 1 => witness.passed
-    /\ Share > 0 => Cardinality({n \in Own : IsEditedSince(n, now)}) <= Share
+    /\ Share > 0 => Cardinality({n \in Own : witness.last[n].isEdit /\ witness.last[n].at = now}) <= Share
     /\ \A n \in Own : /\ <<n, live[n].wanted.A>> \notin witness.banned
                       /\ AllIn(live[n].answer) \subseteq Members(live[n].wanted.A)
 
 (* What must be true of a step in which plan p changes the name n.         *)
 IsCareful(p, n) ==
-    /\ (AllIn(live'[n].answer) \ AllIn(live[n].answer)) \cap With(facts, "unchecked") = {}
+    /\ \A a \in AllIn(live'[n].answer) \ AllIn(live[n].answer) : facts.health[a] # "unchecked"
     /\ plans[p].version[n].TXT = "kept" => live'[n].wanted.TXT = live[n].wanted.TXT
-    /\ n = "apex" /\ Staged => Ahead(p)' \subseteq frozen
+    /\ n = "apex" /\ Staged => Pending(p)' \subseteq frozen
 
 (* Edits must change no more names than the budget and the stage allow,    *)
 (* and a refused or undone routing policy must be in no answer.  A plan    *)
@@ -712,9 +754,9 @@ IsCareful(p, n) ==
 (* not tried.                                                              *)
 Containment ==
     [][/\ IsContained'
-       /\ \A n \in Own : live'[n].wanted # live[n].wanted =>
-             \A p \in {live'[n].history[1].plan} \ {0} : IsCareful(p, n)
-       /\ rollOut.phase = "running" /\ rollOut'.phase = "idle" => ~IsStageUntried]_vars
+       /\ \A n \in Rewritten : \A p \in {witness'.last[n].plan} \ {0} : IsCareful(p, n)
+       /\ rollOut.phase = "running" /\ rollOut'.phase = "idle" /\ ~witness.moved =>
+             \A p \in DOMAIN plans : plans[p].version = rollOut.version => ~HasPendingEdit(p)]_vars
 
 -----------------------------------------------------------------------------
 (* Truth *)
@@ -742,14 +784,21 @@ IsDrift(n) ==
     \/ Differs(n) \/ live[n].mark # NoMark
     \/ DriftHasConditions /\ Condition(n) \in {"answers dead", "answers drained"}
 
-(* The answers after a drain must be those of its preview.  A name must be *)
-(* listed as drift unless its desired state is that of the files, and it   *)
-(* answers with no dead or drained address.                                *)
+(* This is ENABLED Refresh(n), which TLC would evaluate much more slowly.  *)
+(* If IsDue wrongly holds, the witness sees the result of that refresh.    *)
+CanRefresh(n) == IsDue(n)
+
+IsAsInFiles(n) == Asked(files[n], n) = live[n].wanted
+AnswersWell(n) == \A a \in AllIn(live[n].answer) : facts.health[a] # "down" /\ facts.drain[a] = NoDrain
+
+(* After a drain, a name must have the answer of the preview, or get it    *)
+(* with its next refresh.  A name must be listed as drift if it differs    *)
+(* from the files, or answers with a dead or drained address.  Otherwise   *)
+(* only a manual change may put it on that list.                           *)
 Truth ==
     \A n \in Own :
-        /\ witness.preview # <<>> => live[n].answer = witness.preview[n] \/ IsDue(n)
-        /\ \/ live[n].wanted = Completed(files[n], live[n].wanted) /\ AllIn(live[n].answer) \cap Out(facts) = {}
-           \/ IsDrift(n)
+        /\ witness.preview # <<>> /\ live[n].answer # witness.preview[n] => CanRefresh(n) /\ ~witness.misled
+        /\ IF IsAsInFiles(n) /\ AnswersWell(n) THEN IsUntouched(n) => ~IsDrift(n) ELSE IsDrift(n)
 
 -----------------------------------------------------------------------------
 (* Progress *)
@@ -773,14 +822,17 @@ NoPlanIsOvertaken ==
     [][\A n \in Own : live'[n].answer # live[n].answer /\ live'[n].wanted = live[n].wanted
                           => live'[n].fence = live[n].fence]_vars
 
+IsOutOfUse(definition) == \A a \in Members(definition) : facts.health[a] = "down" \/ facts.drain[a] = Forced
+
 (* The files must be able to take an edit back at once, unless the earlier *)
-(* backends are dead.  When all edits are undone, the whole budget must be *)
-(* free again.                                                             *)
+(* backends are dead, or a person has changed or frozen the name.  When    *)
+(* each edit was followed by its undo, the whole budget must be free       *)
+(* again.                                                                  *)
 UndoIsFree ==
-    /\ \A p \in DOMAIN plans : \A n \in Ahead(p) \ frozen :
-           IsReturn(p, n) => n \in Accepted(p, {n}) \/ IsDead(n, EditOf(p, n).wanted)
-    /\ (\A n \in Own : live[n].history = <<>> \/ (Len(live[n].history) = 2 /\ live[n].history[1].isUndo))
-           => spent = 0
+    /\ \A p \in DOMAIN plans : \A n \in Pending(p) \ frozen : \A asked \in {Asked(plans[p].version[n], n)} :
+          TakesBack(p, n, asked) /\ IsUntouched(n) /\ ~IsOutOfUse(asked.A) =>
+              ENABLED (EnactPlan(p, {n}) /\ live'[n].wanted = asked)
+    /\ ~witness.piled /\ (\A n \in Own : ~witness.last[n].isEdit) => spent = 0
 
 -----------------------------------------------------------------------------
 (* The promises of Core.  WantedRefinement.tla maps this module to Core. *)
@@ -816,6 +868,28 @@ AbortHoldsEveryPlan ==
 RefusedFilesStayOut ==
     [][\A p \in DOMAIN plans : IsTooBroad(p) =>
           \A n \in Redefined : live'[n].wanted.A # plans[p].version[n].A]_vars
+
+-----------------------------------------------------------------------------
+(* A situation that a configuration must reach.                            *)
+
+(* The second of two different edits is live, and an enactor can still     *)
+(* come with the first.  Cleanup has deleted the live plan, and a dead     *)
+(* backend has left the answer since that plan went live.                  *)
+NoOctober ==
+    ~\E n \in Own :
+        /\ Len(plans) >= 2 /\ Cardinality({Start, plans[1].version[n].A, plans[2].version[n].A}) = 3
+        /\ n \in DOMAIN plans[1].entries /\ Len(live[n].history) = 1
+        /\ live[n].fence = plans[2].generation /\ plans[2].entries = <<>>
+        /\ live[n].generation = lastGeneration /\ lastGeneration > live[n].fence
+        /\ \E a \in AllIn(Whole(live[n].wanted.A)) \ AllIn(live[n].answer) : facts.health[a] = "down"
+
+-----------------------------------------------------------------------------
+(* Flawed operators, which `_bug_` configurations put in the place of      *)
+(* IsReturn, IsEditedSince and Completed.                                  *)
+
+IsAnyLaterPlan(p, n)         == IsEditedSince(n, plans[p].at)
+IsEditedAfter(n, hour)       == live[n].history # <<>> /\ live[n].history[1].at > hour /\ ~live[n].history[1].isUndo
+AlwaysKeptText(entry, other) == [entry EXCEPT !.TXT = other.TXT]
 
 -----------------------------------------------------------------------------
 (* For the comparison with the code.  `Compared` is what both must agree   *)

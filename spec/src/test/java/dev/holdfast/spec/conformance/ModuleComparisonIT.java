@@ -49,6 +49,7 @@ class ModuleComparisonIT {
     "Policies_dead_new_name, Refresh",
     "Policies_lost_rule,  EnactPlan",
     "Policies_overrides,  EnactPlan Refresh",
+    "Wanted_october,      EnactPlan Refresh",
     "StoredPools,         Refresh",
     "ZoneGuard_pools,     Enact",
     "ZoneGuard_growing,   Enact",
