@@ -496,13 +496,17 @@ SameFilesAreNotNewer ==
 (* planner, which may have stopped.                                        *)
 NewestFilesCount == \A n \in Named(Version(Latest)) : Drift(Latest, n) # "newer files"
 
-(* A name that returns to the files must be planned again, even with its   *)
-(* old entry.  This is not true if the planner restarts at that moment,    *)
-(* because the store has no record of the time in which the files lacked   *)
-(* the name.                                                               *)
-ReturnEndsHandEdit ==
-    [][\A p \in Planners, n \in Names :
-          n \notin Named(Version(p)) => (n \in Named(Version(p)) => ~KeepsHandEdit(p, n))']_vars
+PlansReturnedNames(p) ==
+    \A n \in Names \ Named(Version(p)) : (n \in Named(Version(p)) => ~KeepsHandEdit(p, n))'
+
+(* A name that returns to the files of a running planner must be planned   *)
+(* again, even with its old entry.                                         *)
+ReturnEndsHandEdit == [][\A p \in Planners : PlansReturnedNames(p) \/ Restart(p, TRUE)]_vars
+
+(* A name that returns to the files must be planned again, even if the     *)
+(* planner restarts at that moment.  This is not true, because the store   *)
+(* has no record of the time in which the files lacked the name.           *)
+ReturnEndsHandEditInRestart == [][\A p \in Planners : PlansReturnedNames(p)]_vars
 
 (* A restart with a state file must not make a planner propose old files   *)
 (* again.                                                                  *)

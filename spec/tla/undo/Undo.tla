@@ -256,11 +256,15 @@ RevisedCopies(first, p) ==
 (* record set t.                                                           *)
 IsGivenBack(n, t, edit) == GivenBackIsRejected /\ edit.by = ByPut /\ t \notin live[n].mark.types
 
+(* Whether a later plan is live at n as it is, so that no planner still    *)
+(* wants plan p there.                                                     *)
+FollowsLaterFiles(p, n) == live[n].fence > p /\ live[n].mark = NoMark /\ Has(n) = Stated(live[n].fence)
+
 (* The types at which the values of the plans from `first` to p have not   *)
 (* reached n.  The planner repeats a value that was overtaken or aborted,  *)
 (* and one that a put had replaced before a give-back.                     *)
 Unreached(first, p, n) ==
-    {t \in Awaited(first, n) :
+    {t \in If(~FollowsLaterFiles(p, n), Awaited(first, n)) :
         \/ p > live[n].fence
         \/ OvertakenIsRejected /\ \A edit \in Origin(n, t, Has(n)[t]) : edit.to < first \/ IsGivenBack(n, t, edit)}
 
