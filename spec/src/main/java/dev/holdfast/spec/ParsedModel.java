@@ -69,9 +69,12 @@ public record ParsedModel(
     ToolIO.setMode(ToolIO.TOOL);
     ToolIO.reset();
     SpecObj spec = new SpecObj(module, resolver);
-    SANY.frontEndMain(spec, module, ToolIO.out);
+    int result = SANY.frontEndMain(spec, module, ToolIO.out);
     // A warning counts too, because SANY only warns of a name that is defined twice.
-    if (spec.getErrorLevel() != 0 || spec.getSemanticErrors().getNumMessages() > 0) {
+    if (result != 0
+        || spec.getParseErrors().isFailure()
+        || spec.getErrorLevel() != 0
+        || spec.getSemanticErrors().getNumMessages() > 0) {
       throw new CheckException("%s.tla does not parse:\n%s".formatted(module, complaints()));
     }
     for (ModuleNode parsed : spec.getExternalModuleTable().getModuleNodes()) {

@@ -22,13 +22,13 @@ final class Z3Library {
       throw new CheckException(
           "Z3 is not installed: its jars are missing from the directory lib/verification/z3.", e);
     } catch (LinkageError e) {
-      throw new CheckException(explanation(e, temporaryFilesCanRun()), e);
+      throw new CheckException(explanation(e), e);
     }
   }
 
-  static String explanation(LinkageError failure, boolean temporaryFilesCanRun) {
+  private static String explanation(LinkageError failure) {
     String directory = System.getProperty("java.io.tmpdir");
-    if (!temporaryFilesCanRun) {
+    if (!temporaryFilesCanRun()) {
       return "Cannot load Z3 from the temporary directory %s, which is mounted noexec or is not writable. %s"
           .formatted(directory, OTHER_DIRECTORY);
     }

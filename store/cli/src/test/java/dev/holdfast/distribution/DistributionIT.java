@@ -258,6 +258,37 @@ class DistributionIT {
   }
 
   @Test
+  void onlyTheCommandCheckHasZ3OnItsClassPath() throws Exception {
+    var listing =
+        Script.at(launcher).with("HOLDFAST_JAVA_OPTIONS", "-XshowSettings:properties --dry-run");
+    assertThat(listing.run("check").err()).contains("z3-turnkey", "turnkey-support");
+    for (String command : List.of("node", "warm-up --help", "chaos", "incident", "bench region")) {
+      assertThat(listing.run(command.split(" ")).err())
+          .as(command)
+          .contains("holdfast-commands")
+          .doesNotContain("turnkey");
+    }
+    assertThat(Distribution.DIRECTORY.resolve("lib/verification/z3/LICENSES.txt")).exists();
+  }
+
+  @Test
+  void saysWhyZ3CannotBeLoaded() throws Exception {
+    var platform =
+        Script.at(launcher)
+            .with("HOLDFAST_JAVA_OPTIONS", "-Dos.arch=riscv64")
+            .run("check", "--prove");
+    var directory =
+        Script.at(launcher)
+            .with("HOLDFAST_JAVA_OPTIONS", "-Djava.io.tmpdir=" + elsewhere.resolve("missing"))
+            .run("check", "--prove");
+
+    assertThat(platform.exitCode()).isEqualTo(1);
+    assertThat(platform.err()).contains("Cannot load Z3 on ", "riscv64").doesNotContain("\tat ");
+    assertThat(directory.exitCode()).isEqualTo(1);
+    assertThat(directory.err()).contains("mounted noexec or is not writable", "java.io.tmpdir");
+  }
+
+  @Test
   void namesTheMissingDirectoryOfACommandThatChecksOrCompares() throws Exception {
     var product = Distribution.copyProduct(elsewhere.resolve("product")).resolve("bin/holdfast");
     for (String command : verificationCommands()) {
