@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import tla2sany.semantic.OpDeclNode;
 
 /// Proves the safety properties of a model by induction over its steps.
@@ -37,6 +36,7 @@ public final class Prover {
 
   private final ParsedModel model;
   private final Solver solver;
+  private final Listener listener;
   private final Values values = new Values(new Symbols());
   private final Constants constants;
   private final Theorem theorem;
@@ -46,10 +46,18 @@ public final class Prover {
   private final Map<String, Value> state = new TreeMap<>();
   private final Set<Gap> gaps = new LinkedHashSet<>();
 
+  /// Follows a proof while it runs.
+  public interface Listener {
+    void started(String action);
+
+    default void found(Gap gap) {}
+  }
+
   /// The action and the property that a step of the proof is about.
   private record Subject(Optional<String> action, Optional<String> property) {}
 
-  private Prover(ParsedModel model, Solver solver) {
+  private Prover(ParsedModel model, Solver solver, Listener listener) {
+    this.listener = listener;
     this.model = model;
     this.solver = solver;
     constants = new Constants(model, values);
@@ -58,18 +66,17 @@ public final class Prover {
     actions = new Actions(translator, values);
   }
 
-  /// @param progress receives the name of each action when its turn begins
   /// @throws dev.holdfast.spec.CheckException if the model has no translation, or Z3 cannot run
-  public static Proof prove(Model model, Consumer<String> progress) {
+  public static Proof prove(Model model, Listener listener) {
     Z3Library.load();
-    return prove(model, Solver.USUAL, progress);
+    return prove(model, Solver.USUAL, listener);
   }
 
-  static Proof prove(Model model, Solver solver, Consumer<String> progress) {
-    return new Prover(ParsedModel.of(model), solver).prove(progress);
+  static Proof prove(Model model, Solver solver, Listener listener) {
+    return new Prover(ParsedModel.of(model), solver, listener).prove();
   }
 
-  private Proof prove(Consumer<String> progress) {
+  private Proof prove() {
     String assumed = constants.facts();
     for (Expression assumption : theorem.assumptions()) {
       assumed = Smt.and(assumed, defined(assumption, assumed, Optional.empty()));
@@ -86,13 +93,13 @@ public final class Prover {
     }
 
     Set<String> names = new LinkedHashSet<>(List.of(Proof.INIT));
-    progress.accept(Proof.INIT);
+    listener.started(Proof.INIT);
     proveInit(assumed);
     List<Claim> conditions = new ArrayList<>();
     for (Actions.Action action :
         actions.split(theorem.next(), Context.in(state, conditions::add))) {
       names.add(action.name());
-      progress.accept(action.name());
+      listener.started(action.name());
       proveAction(action, inductive);
     }
     show(
@@ -280,7 +287,9 @@ public final class Prover {
   }
 
   private void addGap(Kind kind, Subject subject, Expression source, boolean isRefuted) {
-    gaps.add(new Gap(kind, subject.action(), subject.property(), excerpt(source), isRefuted));
+    Gap gap = new Gap(kind, subject.action(), subject.property(), excerpt(source), isRefuted);
+    gaps.add(gap);
+    listener.found(gap);
   }
 
   private Excerpt excerpt(Expression e) {

@@ -1,12 +1,15 @@
 package dev.holdfast.spec.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.spec.Check;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.Expectation;
 import dev.holdfast.spec.Model;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -43,13 +46,28 @@ class ProofIT {
         .map(check -> DynamicTest.dynamicTest(check.configuration(), () -> refutes(check)));
   }
 
+  /// One gap is enough to fail a proof, so the test saves the time for the others.
   private static void refutes(Check flaw) {
     String property = ((Expectation.Breaks) flaw.expected()).breach().property();
+    Model model = Model.builtIn(flaw.configuration()).orElseThrow();
+    List<Proof.Gap> gaps = new ArrayList<>();
+    Prover.Listener untilTheFirstGap =
+        new Prover.Listener() {
+          @Override
+          public void started(String action) {}
 
-    Proof proof = Prover.prove(Model.builtIn(flaw.configuration()).orElseThrow(), _ -> {});
+          @Override
+          public void found(Proof.Gap gap) {
+            gaps.add(gap);
+            throw new CancellationException();
+          }
+        };
 
-    assertThat(proof.properties()).extracting(Proof.Property::name).contains(property);
-    assertThat(proof.proves(property)).isFalse();
-    assertThat(proof.gaps()).anyMatch(gap -> gap.kind() == Proof.Kind.BROKEN && gap.isRefuted());
+    assertThatThrownBy(() -> Prover.prove(model, untilTheFirstGap))
+        .isInstanceOf(CancellationException.class);
+
+    assertThat(gaps.getFirst().kind()).isEqualTo(Proof.Kind.BROKEN);
+    assertThat(gaps.getFirst().isRefuted()).isTrue();
+    assertThat(gaps.getFirst().property().orElseThrow()).isIn(property, Theorem.INVARIANT);
   }
 }

@@ -21,9 +21,13 @@ class ProveCommandTest {
     String broken = module.replaceFirst("(?m)^(PassesFence\\(.*?\\) +==).*", "$1 TRUE");
     assertThat(broken).isNotEqualTo(module);
     Path file = Files.writeString(directory.resolve("Holdfast.tla"), broken);
+    // One property is enough for this test, and saves half of its time.
+    String settings = Resources.model("Holdfast").orElseThrow();
     Path configuration =
         Files.writeString(
-            directory.resolve("Holdfast.cfg"), Resources.model("Holdfast").orElseThrow());
+            directory.resolve("Holdfast.cfg"),
+            settings.replaceFirst(
+                "(?s)INVARIANT.*", "PROPERTY ForwardOnly\nCHECK_DEADLOCK FALSE\n"));
 
     Cli proof = Cli.run("check", "--prove", file.toString());
 
