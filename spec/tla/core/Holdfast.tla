@@ -75,7 +75,7 @@ AfterCleanUp(name, doomed) == answer[name]
 (* The parts that the actions share.                                       *)
 
 \* A change gives addresses to some names. It deletes a name by giving it none.
-Changes == UNION {[names -> SUBSET Addresses] : names \in SUBSET Names \ {{}}}
+Changes(all) == UNION {[names -> SUBSET Addresses] : names \in SUBSET all \ {{}}}
 
 Draw(generation) == IsNew(generation) /\ newest' = generation
 
@@ -171,11 +171,11 @@ Init ==
 
 Next ==
     \/ \E plan \in Generations : OpenPlan(plan)
-    \/ \E plan \in Generations, commit \in 0..MaxCommit, change \in Changes, isAtomic \in BOOLEAN :
+    \/ \E plan \in Generations, commit \in 0..MaxCommit, change \in Changes(Names), isAtomic \in BOOLEAN :
           SealPlan(plan, commit, change, isAtomic)
     \/ \E commit \in 1..MaxCommit : OfferCommit(commit)
     \/ \E plan \in Generations, names \in SUBSET Names \ {{}} : EnactPlan(plan, names)
-    \/ \E generation \in Generations, change \in Changes : WriteDirectly(generation, change)
+    \/ \E generation \in Generations, change \in Changes(Names) : WriteDirectly(generation, change)
     \/ \E names \in SUBSET Names : Permit(names)
     \/ \E failing \in SUBSET Addresses : ReportHealth(failing)
     \/ Refresh
@@ -257,10 +257,10 @@ Inductive ==
 (* Only TLC uses the following bounds, to finish within seconds.  The      *)
 (* proof covers all changes and all states.                                *)
 
-FewChanges ==
-    LET first == CHOOSE name \in Names : TRUE
+FewChanges(all) ==
+    LET first == CHOOSE name \in all : TRUE
         one   == {CHOOSE address \in Addresses : TRUE}
-    IN  {first :> {}, first :> one, first :> Addresses @@ [name \in Names |-> one]}
+    IN  {first :> {}, first :> one, first :> Addresses @@ [name \in all |-> one]}
 
 OneThingAtATime ==
     Cardinality(down) + Cardinality(permitted) + Cardinality(atomic) + (IF head = NoCommit THEN 0 ELSE 1) <= 1

@@ -835,7 +835,7 @@ UndoIsFree ==
     /\ ~witness.piled /\ (\A n \in Own : ~witness.last[n].isEdit) => spent = 0
 
 -----------------------------------------------------------------------------
-(* The promises of Core.  WantedRefinement.tla maps this module to Core. *)
+(* Promises 1 to 3.  WantedRefinement.tla maps this module to Holdfast.    *)
 
 (* Promise 1 is that the desired state of a name changes only under a      *)
 (* newer fence, and its answer only under a newer generation.              *)

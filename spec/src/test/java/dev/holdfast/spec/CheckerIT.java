@@ -142,7 +142,7 @@ class CheckerIT {
   @Test
   void earlierRunsInTheSameJvmDoNotChangeAResult() throws Exception {
     List<Check> checks = new ArrayList<>(Checks.matching("Incident_backward"));
-    checks.addAll(Checks.matching("CoreWithout_bug_fence"));
+    checks.addAll(Checks.matching("HoldfastWithout_bug_fence"));
     checks.add(check("Counter_live", HOLDS));
     checks.add(check("Pair_live", HOLDS));
 

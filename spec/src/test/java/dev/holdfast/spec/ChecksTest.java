@@ -99,7 +99,7 @@ class ChecksTest {
         case Expectation.Reaches _ -> {}
       }
     }
-    assertThat(held).contains("Core!NeverEmpty", "Promises!NeverEmpty");
+    assertThat(held).contains("Holdfast!NeverEmpty", "Promises!NeverEmpty");
     held.removeAll(broken);
     assertThat(held).as("properties that no configuration breaks").isEmpty();
   }
@@ -188,9 +188,9 @@ class ChecksTest {
 
     assertThat(models)
         .hasSizeGreaterThan(100)
-        .doesNotContainKeys("Incident_empty", "CoreInduction", "Returns");
+        .doesNotContainKeys("Incident_empty", "StoreInduction", "Returns");
     assertThat(models.get("Consensus").bounds()).isEqualTo(Map.of("Terms", 4, "Entries", 3));
-    assertThat(models.get("CoreRefinement").configuration())
+    assertThat(models.get("StoreRefinement").configuration())
         .contains("MaxGeneration = 3", "MaxOverrides = 0", "HistoryLength = 1");
   }
 
@@ -215,8 +215,8 @@ class ChecksTest {
         .contains(
             "Incident_empty",
             "Incident_wedge",
-            "Core",
-            "CoreRefinement",
+            "Holdfast",
+            "StoreRefinement",
             "PlanEnactCleanUp",
             "PlanEnactCleanUp_bug_one_step");
   }

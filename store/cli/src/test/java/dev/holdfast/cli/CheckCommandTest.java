@@ -68,14 +68,14 @@ class CheckCommandTest {
   @Test
   void refusesAMissingModuleAndOneWithoutAConfigurationBesideIt(@TempDir Path directory)
       throws IOException {
-    Path module = directory.resolve("Core.tla");
+    Path module = directory.resolve("Holdfast.tla");
     Cli missing = Cli.run("check", module.toString());
     Cli alone = Cli.run("check", Files.createFile(module).toString());
 
     assertThat(missing.exitCode()).isEqualTo(2);
     assertThat(missing.err()).contains("There is no file " + module);
     assertThat(alone.exitCode()).isEqualTo(2);
-    assertThat(alone.err()).contains("has no configuration Core.cfg beside it");
+    assertThat(alone.err()).contains("has no configuration Holdfast.cfg beside it");
   }
 
   @Test
@@ -133,10 +133,10 @@ class CheckCommandTest {
 
   @Test
   void checksTheUsersOwnBounds() {
-    Cli run = Cli.run("check", "Core", "--set", "MaxPlan=0", "--set", "Addresses={a, b, c}");
+    Cli run = Cli.run("check", "Holdfast", "--set", "MaxPlan=0", "--set", "Addresses={a, b, c}");
 
     assertThat(run.exitCode()).as("%s", run).isZero();
-    assertThat(run.out()).contains("Core holds", "never takes these actions", "Propose");
+    assertThat(run.out()).contains("Holdfast holds", "never takes these actions", "OpenPlan");
   }
 
   @Test
@@ -188,7 +188,7 @@ class CheckCommandTest {
   @Test
   void refusesAnUnknownConstantAndWhatIsNotOneValue() {
     for (String wrong : List.of("MaxPlans=2", "MaxPlan=", "MaxPlan=2 INVARIANT", "Addresses={a")) {
-      Cli run = Cli.run("check", "Core", "--set", wrong);
+      Cli run = Cli.run("check", "Holdfast", "--set", wrong);
 
       assertThat(run.exitCode()).as(wrong).isEqualTo(2);
       assertThat(run.err()).startsWith("--set: ").contains(wrong.substring(0, wrong.indexOf('=')));
@@ -198,22 +198,22 @@ class CheckCommandTest {
   @Test
   void findsTheFlawInAnExportedAndChangedModule(@TempDir Path directory) throws IOException {
     assertThat(Cli.run("check", "--export", directory.toString()).exitCode()).isZero();
-    assertThat(directory.resolve("CoreWithout_bug_fence.cfg"))
+    assertThat(directory.resolve("HoldfastWithout_bug_fence.cfg"))
         .content()
-        .contains("MaxPlan = 3", "MayWrite <- WriteAnyPlan");
-    Path module = directory.resolve("Core.tla");
+        .contains("MaxPlan = 2", "PassesFence <- Any2");
+    Path module = directory.resolve("Holdfast.tla");
     String flawed =
         "\uFEFF"
             + Files.readString(module)
-                .replaceFirst("(?m)^MayWrite\\(.*\\) ==", "$0 TRUE \\\\/")
+                .replaceFirst("(?m)^PassesFence\\(.*\\) ==", "$0 TRUE \\\\/")
                 .replace("\n", "\r\n");
     Files.writeString(module, flawed);
 
     Cli again = Cli.run("check", "--export", directory.toString());
-    Cli run = Cli.run("check", directory.resolve("Core.cfg").toString());
+    Cli run = Cli.run("check", directory.resolve("Holdfast.cfg").toString());
 
     assertThat(again.err()).contains("exists already");
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.out()).as("%s", run).contains("Using " + module, "Install", "Broken: ");
+    assertThat(run.out()).as("%s", run).contains("Using " + module, "EnactPlan", "Broken: ");
   }
 }

@@ -42,19 +42,21 @@ class CheckoutEndToEnd {
   }
 
   private void checkEditedSpecification() throws Exception {
-    Path module = tree.resolve("spec/tla/core/Core.tla");
+    Path module = tree.resolve("spec/tla/core/Holdfast.tla");
     Files.writeString(
-        module, Files.readString(module).replaceFirst("(?m)^MayWrite\\(.*\\) ==", "$0 TRUE \\\\/"));
+        module,
+        Files.readString(module).replaceFirst("(?m)^PassesFence\\(.*\\) ==", "$0 TRUE \\\\/"));
     Files.copy(
-        module.resolveSibling("models/Core.cfg"), module.resolveSibling("models/Core_mine.cfg"));
+        module.resolveSibling("models/Holdfast.cfg"),
+        module.resolveSibling("models/Holdfast_mine.cfg"));
 
-    for (String name : List.of("spec/tla/core/Core.tla", "Core.cfg")) {
+    for (String name : List.of("spec/tla/core/Holdfast.tla", "Holdfast.cfg")) {
       Script.Run run = run(1, "check", name);
       assertThat(run.err()).doesNotContain("built holdfast");
       assertThat(run.out())
-          .containsSubsequence("FAILED", "Install", "Broken: ", "not the expected result");
+          .containsSubsequence("FAILED", "EnactPlan", "Broken: ", "not the expected result");
     }
-    assertThat(run(1, "check", "Core_mine.cfg").out()).contains("Broken: ");
+    assertThat(run(1, "check", "Holdfast_mine.cfg").out()).contains("Broken: ");
     assertThat(run(0, "check", "spec/tla/core/models/Incident_backward.cfg").out())
         .contains("This is the expected result.")
         .doesNotContain("Broken: ");

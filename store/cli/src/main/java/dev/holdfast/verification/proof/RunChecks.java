@@ -56,10 +56,10 @@ import picocli.CommandLine.Spec;
       "  holdfast check PlanEnactCleanUp",
       "  holdfast check --thorough Consensus",
       "  holdfast check --all",
-      "  holdfast check Core --set MaxPlan=4",
+      "  holdfast check Holdfast --set MaxCommit=3",
       "  holdfast check --explore 10m",
       "  holdfast check --export my-spec",
-      "  holdfast check my-spec/Core.cfg",
+      "  holdfast check my-spec/Holdfast.cfg",
       "  holdfast check --trace Incident",
       "  holdfast check Incident_empty --html outage.html",
       "  holdfast check --trace-file holdfast-data/node-1/trace.jsonl",
@@ -217,7 +217,7 @@ public final class RunChecks implements Callable<Integer> {
     }
     if (name.isEmpty() && !constants.isEmpty()) {
       throw CommandException.usage(
-          "--set needs a configuration, as in 'holdfast check Core --set MaxPlan=4'.");
+          "--set needs a configuration, as in 'holdfast check Holdfast --set MaxCommit=3'.");
     }
     boolean takesNoName = trace.isPresent() || !traceFiles.isEmpty() || export.isPresent();
     if (name.isPresent()
@@ -232,7 +232,7 @@ public final class RunChecks implements Callable<Integer> {
     if (export.isPresent()) {
       print(
           "Wrote %d files. To check one of them: holdfast check %s\n"
-              .formatted(Model.export(export.get()), export.get().resolve("Core.cfg")));
+              .formatted(Model.export(export.get()), export.get().resolve("Holdfast.cfg")));
       return ExitCode.DONE;
     }
     if (!traceFiles.isEmpty()) {

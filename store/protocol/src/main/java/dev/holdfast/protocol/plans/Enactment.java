@@ -28,7 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /// EnactPlan: passes the endpoints of a sealed plan to a [LiveWriter], under the generation of the
-/// plan. This is `Install` in `Core.tla`.
+/// plan. This is `EnactPlan` in `Holdfast.tla`.
 public final class Enactment {
 
   private Enactment() {}

@@ -3,7 +3,8 @@ package dev.holdfast.protocol.write;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.zone.NameState;
 
-/// The fence: only a newer generation may replace the live one. This is `MayWrite` in `Core.tla`.
+/// The fence: only a newer generation may replace the live one. This is `PassesFence` in
+/// `Holdfast.tla`.
 ///
 /// An enactor may be delayed for any time. Suppose that it arrives with plan 7 after plan 9 has
 /// gone live. The write compares 7 with 9 in the step that would change the name, and refuses.
