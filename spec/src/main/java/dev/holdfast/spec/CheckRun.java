@@ -87,7 +87,7 @@ public final class CheckRun {
   }
 
   static String missing(String module) {
-    return "There is no file %s.tla. The name of a configuration begins with that of its module, as in Core_mine.cfg."
+    return "There is no file %s.tla. The name of a configuration begins with that of its module, as in Holdfast_mine.cfg."
         .formatted(module);
   }
 
