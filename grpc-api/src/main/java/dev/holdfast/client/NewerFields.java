@@ -87,6 +87,7 @@ final class NewerFields {
           field("GetPlanRequest.waiting_only", ANY),
           field("ImportZoneRequest.endpoints", ANY),
           field("InspectEndpointsRequest.with_definitions", ANY),
+          field("ListSecondariesRequest.zone", ANY),
           field("OfferedZone.soa", ANY),
           field("OpenPlanRequest.files_version", ANY),
           field("OpenPlanRequest.keeps_hand_edits", ANY),

@@ -57,6 +57,15 @@ final class Chromium implements AutoCloseable {
     return open(address, new Browser.NewPageOptions().setClientCertificates(List.of(certificate)));
   }
 
+  /// A new page that sends `token` with each request.
+  Page openWithToken(String address, String token) {
+    return open(
+        address,
+        new Browser.NewPageOptions()
+            .setViewportSize(Pages.DESKTOP, 900)
+            .setExtraHTTPHeaders(Map.of("Authorization", "Bearer " + token)));
+  }
+
   private Page open(String address, Browser.NewPageOptions options) {
     // The system does not trust the authorities of tests.
     Page page = browser.newPage(options.setIgnoreHTTPSErrors(true));
@@ -81,7 +90,9 @@ final class Chromium implements AutoCloseable {
 
   /// The rules of accessibility that the page breaks as it is now.
   static List<?> violations(Page page) {
-    page.evaluate(axe());
+    if (!(Boolean) page.evaluate("'axe' in window")) {
+      page.evaluate(axe());
+    }
     return (List<?>) page.evaluate(VIOLATIONS);
   }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /// Finds and uses the parts of the console's pages.
 final class Pages {
@@ -18,6 +20,9 @@ final class Pages {
   /// With this property the screenshots of the docs are written anew.
   static final Path SCREENSHOTS =
       Path.of(Boolean.getBoolean("screenshots.rewrite") ? "../../docs/images" : "target");
+
+  private static final String DIALOG_FITS =
+      "[...document.querySelectorAll('dialog')].every(it => it.scrollWidth <= it.clientWidth)";
 
   private Pages() {}
 
@@ -36,10 +41,33 @@ final class Pages {
 
   /// Saves a screenshot, and checks that the page is accessible and fits its window.
   static void inspect(Page page, String name) {
-    page.screenshot(
-        new Page.ScreenshotOptions().setPath(Path.of("target", name + ".png")).setFullPage(true));
+    save(page, name);
     assertThat(Chromium.violations(page)).isEmpty();
     assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth")).isEqualTo(true);
+  }
+
+  private static void save(Page page, String name) {
+    page.screenshot(
+        new Page.ScreenshotOptions().setPath(Path.of("target", name + ".png")).setFullPage(true));
+  }
+
+  /// Inspects the page wide and light, and narrow and dark. New screenshots for the docs come with
+  /// the other two combinations.
+  static void inspectLayouts(Page page, String name) {
+    if (Boolean.getBoolean("screenshots.rewrite")) {
+      save(page, layOut(page, name, DESKTOP, ColorScheme.DARK));
+      save(page, layOut(page, name, PHONE, ColorScheme.LIGHT));
+    }
+    inspect(page, layOut(page, name, PHONE, ColorScheme.DARK));
+    assertThat(page.evaluate(DIALOG_FITS)).isEqualTo(true);
+    inspect(page, layOut(page, name, DESKTOP, ColorScheme.LIGHT));
+  }
+
+  /// Returns the name of the screenshot in this layout.
+  private static String layOut(Page page, String name, int width, ColorScheme colors) {
+    page.setViewportSize(width, 900);
+    page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(colors));
+    return "%s-%d-%s".formatted(name, width, colors.name().toLowerCase(Locale.ROOT));
   }
 
   static void confirm(Page page, String button) {

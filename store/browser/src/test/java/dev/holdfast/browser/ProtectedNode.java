@@ -20,12 +20,15 @@ record ProtectedNode(TestCluster cluster, Path directory) implements AutoCloseab
   private static final Duration DAY = Duration.ofDays(1);
 
   static ProtectedNode start(Path directory) throws IOException {
+    return start(directory, TestNodeFile.single());
+  }
+
+  static ProtectedNode start(Path directory, TestNodeFile file) throws IOException {
     CertificateAuthority authority = CertificateAuthority.create("test", DAY);
     authority.write(directory);
     authority.node("test", "n1", List.of("127.0.0.1"), DAY).write(directory, "n1");
     authority.caller("admin", DAY).write(directory, "admin");
-    return new ProtectedNode(
-        TestCluster.start(TestNodeFile.single().withTls(files(directory, "n1"))), directory);
+    return new ProtectedNode(TestCluster.start(file.withTls(files(directory, "n1"))), directory);
   }
 
   private static TlsFiles files(Path directory, String name) {
@@ -35,14 +38,17 @@ record ProtectedNode(TestCluster cluster, Path directory) implements AutoCloseab
         directory.resolve(name + ".key"));
   }
 
+  /// A new client of the principal `admin`.
+  HoldfastClient admin() {
+    return HoldfastClient.connect(
+        cluster.grpcAddresses(),
+        ClientOptions.DEFAULT.withCredentials(Credentials.of(files(directory, "admin"))));
+  }
+
   /// A new token of `caller`.
   String token(String caller) {
-    TlsFiles admin = files(directory, "admin");
-    BearerToken token = BearerToken.fresh("browser");
-    try (HoldfastClient client =
-        HoldfastClient.connect(
-            cluster.grpcAddresses(),
-            ClientOptions.DEFAULT.withCredentials(Credentials.of(admin)))) {
+    BearerToken token = BearerToken.fresh("browser-" + caller);
+    try (HoldfastClient client = admin()) {
       client.access().addToken(token, AddTokenRequest.newBuilder().setPrincipal(caller).build());
     }
     return token.text();

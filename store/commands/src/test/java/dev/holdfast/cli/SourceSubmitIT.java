@@ -12,8 +12,8 @@ import dev.holdfast.agents.planner.ClusterSources;
 import dev.holdfast.agents.planner.ClusterStore;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.agents.planner.SourceSubmission;
-import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.NewZone;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.source.Offer;
 import dev.holdfast.testing.TestTimeouts;
@@ -393,7 +393,7 @@ class SourceSubmitIT {
         ExecutorService threads = Executors.newFixedThreadPool(32)) {
       for (int i = 0; i < count; i++) {
         String name = "z%d.%s".formatted(i, zone);
-        var request = NewZone.request(name, "--name-server", List.of("ns1.example.net."), 60);
+        var request = NewZone.request(name, List.of("ns1.example.net."), 60);
         threads.execute(() -> client.zones().create(request.build()));
         dns.write(name, hosts(1, "www"));
       }

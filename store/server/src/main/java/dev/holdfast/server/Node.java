@@ -413,7 +413,7 @@ public final class Node implements AutoCloseable {
             config.self().http().host(),
             nodeTls.tls().isPresent(),
             authentication,
-            () -> replica.applied().state().access(),
+            () -> replica.applied().state(),
             peers,
             services.all(),
             interceptors));

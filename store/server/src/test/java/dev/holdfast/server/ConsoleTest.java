@@ -13,6 +13,8 @@ import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,8 @@ class ConsoleTest {
   private static final String CALL = "/api/holdfast.v1.ZoneService/ListZones";
 
   private static final String FREEZE = "{\"header\": {\"reason\": \"x\"}, \"store\": true}";
+
+  private static final String SOA = "@ 60 SOA ns.invalid. hostmaster 1 3600 600 604800 60\n";
 
   private static final TestCertificates CERTIFICATES = TestCertificates.create();
 
@@ -162,6 +166,39 @@ class ConsoleTest {
 
     assertThat(audit.lines()).allMatch(line -> line.startsWith("{\"result\":{"));
     assertThat(audit).contains("\"command\":\"ImportZone\"");
+  }
+
+  private HttpResponse<String> upload(String text) {
+    String file = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    return signedIn(
+        "/forms/zone-file", "{\"zone\": \"example\", \"file\": \"%s\"}".formatted(file));
+  }
+
+  @Test
+  void anUploadCanNeitherReadFilesNorFillTheHeap() {
+    assertThat(upload(SOA + "$INCLUDE other.zone\n").body())
+        .contains("\"line\":2", "$INCLUDE works only in a file");
+    assertThat(upload(SOA + "$GENERATE 1-900000 h$ 60 TXT " + "k".repeat(250) + "\n").body())
+        .contains("\"line\":2", "that an upload may have");
+    assertThat(upload(SOA + ";".repeat(1 << 20)).body()).contains("does not fit into one request");
+  }
+
+  @Test
+  void formsAndExportsNeedTheirRoles() {
+    String export = "{\"name\": \"example\"}";
+    assertThat(browser.send("POST", "/forms/types", "{}", "Holdfast-Console", "1"))
+        .returns(401, HttpResponse::statusCode);
+    assertThat(browser.send("POST", "/export", export, "Holdfast-Console", "1"))
+        .returns(401, HttpResponse::statusCode);
+    grant("tester", AccessRole.ACCESS_ROLE_ADMIN);
+    access().enableAccess(EnableAccessRequest.getDefaultInstance());
+    assertThat(signedIn("/forms/types", "{}").statusCode()).isEqualTo(403);
+    assertThat(signedIn("/export", export).statusCode()).isEqualTo(403);
+
+    grant("ada", AccessRole.ACCESS_ROLE_READER);
+
+    assertThat(signedIn("/export", export).body()).contains("IN A 192.0.2.1");
+    assertThat(upload(SOA).statusCode()).isEqualTo(403);
   }
 
   @Test

@@ -2,15 +2,17 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.FileZones;
-import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
+import dev.holdfast.mapping.NewZone;
 import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.source.FileSoa;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
@@ -112,7 +114,10 @@ final class MissingZones {
       String reason,
       HoldfastClient client) {
     var request =
-        NewZone.request(zone.toString(), "--create-zones", nameServers, NewZone.TTL_SECONDS)
+        NewZone.request(
+                zone.toString(),
+                TypedValues.read("--create-zones", RecordType.NS, nameServers),
+                NewZone.TTL_SECONDS)
             .setHeader(RequestHeader.newBuilder().setReason(reason));
     soa.ifPresent(
         it -> request.setSoa(SoaMessages.message(it.fields())).setSerial(it.serial().bits()));

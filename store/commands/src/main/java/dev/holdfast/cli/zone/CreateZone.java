@@ -2,11 +2,13 @@ package dev.holdfast.cli.zone;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Seconds;
+import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.NewZone;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.CreateZoneResponse;
 import java.util.List;
@@ -52,7 +54,9 @@ final class CreateZone extends ClusterCommand {
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     CreateZoneRequest.Builder request =
-        NewZone.request(zone, "--name-server", nameServers, ttlSeconds).setHeader(change.header());
+        NewZone.request(
+                zone, TypedValues.read("--name-server", RecordType.NS, nameServers), ttlSeconds)
+            .setHeader(change.header());
     soa.applyTo(request.getSoaBuilder());
     CreateZoneResponse response = client.zones().create(request.build());
     console.show(

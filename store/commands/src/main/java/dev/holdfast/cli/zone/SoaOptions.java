@@ -1,9 +1,9 @@
 package dev.holdfast.cli.zone;
 
-import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.dns.text.ValueReview;
+import dev.holdfast.mapping.NewZone;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;

@@ -226,6 +226,11 @@ record RdataGrammar(List<RdataField> fields) {
     GRAMMARS.put(type, new RdataGrammar(List.of(fields)));
   }
 
+  /// The codes of all types that have a grammar, in ascending order.
+  static List<Integer> codes() {
+    return GRAMMARS.keySet().stream().sorted().toList();
+  }
+
   static Optional<RdataGrammar> of(int type) {
     return Optional.ofNullable(GRAMMARS.get(type));
   }

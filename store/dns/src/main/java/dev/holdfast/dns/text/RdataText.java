@@ -50,12 +50,19 @@ public final class RdataText {
       if (text.isBlank() && type.code() != MAY_BE_EMPTY) {
         throw new InvalidRecordException("the value is missing");
       }
-      String ascii = PlainText.of(text);
-      SingleValue.check(ascii);
-      return read(type, ascii.strip(), origin);
+      return read(type, ascii(text), origin);
     } catch (InvalidRecordException problem) {
       throw invalid(type, text, problem);
     }
+  }
+
+  /// `text` as the fields of a grammar read it.
+  ///
+  /// @throws InvalidRecordException if it is not a single value
+  static String ascii(String text) {
+    String ascii = PlainText.of(text);
+    SingleValue.check(ascii);
+    return ascii.strip();
   }
 
   /// The names without a final dot in `text`, which is a valid value.

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Finds values that are valid, but probably do not mean what their author wants. Plan files and
-/// commands correct or refuse them. The API, which the console uses too, keeps its reading and
-/// warns.
+/// Finds values that are valid, but probably do not mean what their author wants. Plan files,
+/// commands and the console's forms correct or refuse them. The API keeps its reading and warns.
 public final class ValueReview {
 
   private static final RecordType SPF = new RecordType(99);
@@ -37,14 +36,18 @@ public final class ValueReview {
   public static String typed(RecordType type, String value) {
     String meant = isUnquotedText(type, value) ? quoted(value) : value;
     var _ = RdataText.parse(type, meant);
-    for (String name : relativeNames(type, meant)) {
+    requireQualified(relativeNames(type, meant));
+    return meant;
+  }
+
+  static void requireQualified(List<String> relativeNames) {
+    for (String name : relativeNames) {
       if (!name.contains(".")) {
         throw new InvalidRecordException(
             "'%s' is not a fully qualified name; write it with its zone and its final dot"
                 .formatted(name));
       }
     }
-    return meant;
   }
 
   /// Why the API's reading of a valid value may not be the intended one.
@@ -79,7 +82,7 @@ public final class ValueReview {
   }
 
   /// The escapes of zone files keep their meaning.
-  private static String quoted(String text) {
+  static String quoted(String text) {
     return '"' + text.replaceAll("\\\\(.)|(\")", "\\\\$1$2") + '"';
   }
 }

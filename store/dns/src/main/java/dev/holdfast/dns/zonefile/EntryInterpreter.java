@@ -220,6 +220,7 @@ final class EntryInterpreter {
     int ttlSeconds = reading.ttls().of(line.ttlSeconds());
     reading.zone().attemptGenerated(directive.range().size());
     directive.expand((name, rdata) -> {
+      reading.zone().countGenerated(name.length() + rdata.length());
       Rdata data = origin.rdata(line.type(), rdata);
       reading.zone().addGenerated(position, origin.resolve(name), line.type(), ttlSeconds, data);
     });

@@ -26,6 +26,8 @@ final class ZoneCollector {
   private Optional<Apex> apex = Optional.empty();
   private boolean soaAttempted;
   private long generated;
+  private final long maxGeneratedCharacters;
+  private long generatedCharacters;
 
   private final OwnerRun run = new OwnerRun();
 
@@ -34,7 +36,13 @@ final class ZoneCollector {
   private final OwnerRun glue = new OwnerRun();
 
   /// @param wanted the zone that the caller expects. If the file has several, this one is used
-  ZoneCollector(Optional<DomainName> wanted, Problems problems, Remarks remarks) {
+  /// @param maxGeneratedCharacters how much text all `$GENERATE` directives may make together
+  ZoneCollector(
+      Optional<DomainName> wanted,
+      long maxGeneratedCharacters,
+      Problems problems,
+      Remarks remarks) {
+    this.maxGeneratedCharacters = maxGeneratedCharacters;
     this.wanted = wanted;
     this.problems = problems;
     this.remarks = remarks;
@@ -74,6 +82,18 @@ final class ZoneCollector {
               .formatted(records, generated, GenerateDirective.MAX_RECORDS));
     }
     generated += records;
+  }
+
+  /// Counts the text of one generated record.
+  ///
+  /// @throws InvalidRecordException if the zone's directives have made too much text together
+  void countGenerated(int characters) {
+    generatedCharacters += characters;
+    if (generatedCharacters > maxGeneratedCharacters) {
+      throw new InvalidRecordException(
+          "$GENERATE makes more than the %d characters that an upload may have; import the file with 'holdfast zone import'"
+              .formatted(maxGeneratedCharacters));
+    }
   }
 
   /// Adds the SOA. It may be repeated at the end of the file, as in a zone transfer.

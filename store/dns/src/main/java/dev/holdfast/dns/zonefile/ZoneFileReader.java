@@ -72,7 +72,21 @@ public final class ZoneFileReader {
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
   public static ZoneFile read(InputStream in, String name, DomainName origin) throws IOException {
-    return read(in, name, new Origin.Known(origin), Optional.empty(), new Includes.Nowhere());
+    return readUpload(in, name, Optional.of(origin), Long.MAX_VALUE);
+  }
+
+  /// Reads a zone that a client has sent to a node. It cannot include files, and a few `$GENERATE`
+  /// lines cannot fill the node's heap.
+  ///
+  /// @param origin empty if the file must give it
+  /// @param maxGeneratedCharacters how much text `$GENERATE` may make
+  /// @throws InvalidZoneFileException if a line of it is bad
+  /// @throws IOException if it cannot be read
+  public static ZoneFile readUpload(
+      InputStream in, String name, Optional<DomainName> origin, long maxGeneratedCharacters)
+      throws IOException {
+    Origin first = origin.<Origin>map(Origin.Known::new).orElseGet(Origin.Unknown::new);
+    return read(in, name, first, Optional.empty(), new Includes.Nowhere(), maxGeneratedCharacters);
   }
 
   private static ZoneFile read(
@@ -80,18 +94,24 @@ public final class ZoneFileReader {
       throws IOException {
     Includes includes = new Includes.Reported(Includes.beside(file), included);
     try (InputStream in = Files.newInputStream(file)) {
-      return read(in, file.toString(), origin, planned, includes);
+      return read(in, file.toString(), origin, planned, includes, Long.MAX_VALUE);
     }
   }
 
   /// @param planned the zone whose SOA the file may lack
   private static ZoneFile read(
-      InputStream in, String name, Origin origin, Optional<Planned> planned, Includes includes)
+      InputStream in,
+      String name,
+      Origin origin,
+      Optional<Planned> planned,
+      Includes includes,
+      long maxGeneratedCharacters)
       throws IOException {
     Problems problems = new Problems();
     Remarks remarks = new Remarks();
     try {
-      ZoneCollector zone = new ZoneCollector(origin.wanted(), problems, remarks);
+      ZoneCollector zone =
+          new ZoneCollector(origin.wanted(), maxGeneratedCharacters, problems, remarks);
       ReadingContext reading = new ReadingContext(zone, new Ttls(), problems, remarks);
       new EntryInterpreter(name, origin, Optional.empty(), includes, reading)
           .readAll(characters(in));

@@ -19,6 +19,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,6 @@ final class ApiBridge {
         services.stream()
             .map(service -> ServerInterceptors.interceptForward(service, interceptors))
             .flatMap(service -> service.getMethods().stream())
-            .filter(method -> method.getMethodDescriptor().getType().clientSendsOneMessage())
             .collect(
                 Collectors.toUnmodifiableMap(
                     method -> method.getMethodDescriptor().getFullMethodName(),
@@ -61,7 +61,7 @@ final class ApiBridge {
       JsonResponse response)
       throws IOException {
     ServerMethodDefinition<?, ?> definition = methods.get(method);
-    if (definition == null) {
+    if (definition == null || !definition.getMethodDescriptor().getType().clientSendsOneMessage()) {
       response.fail(
           Status.UNIMPLEMENTED.withDescription("The console has no call " + method),
           new Metadata());
@@ -83,11 +83,50 @@ final class ApiBridge {
       response.message((Message) others.read(node.get(), method, request, caller));
       return;
     }
-    HttpCall<Q, R> call = new HttpCall<>(method, connection(caller));
+    run(definition, request, caller, receiver(method, response));
+  }
+
+  /// Makes a call with a single request for the console's own use, and returns its first response.
+  ///
+  /// @throws io.grpc.StatusRuntimeException if the call fails
+  @SuppressWarnings("unchecked")
+  <Q, R> R ask(MethodDescriptor<Q, R> method, Q request, Authentication.Shown caller)
+      throws IOException {
+    List<R> responses = new ArrayList<>();
+    run(
+        (ServerMethodDefinition<Q, R>) methods.get(method.getFullMethodName()),
+        request,
+        caller,
+        new HttpCall.Receiver<>() {
+          @Override
+          public void message(R message) {
+            responses.add(message);
+          }
+
+          @Override
+          public void end(Status status, Metadata trailers) {
+            if (!status.isOk()) {
+              throw status.asRuntimeException(trailers);
+            }
+          }
+        });
+    if (responses.isEmpty()) {
+      throw HttpCall.TOO_LATE.asRuntimeException();
+    }
+    return responses.getFirst();
+  }
+
+  private static <Q, R> void run(
+      ServerMethodDefinition<Q, R> definition,
+      Q request,
+      Authentication.Shown caller,
+      HttpCall.Receiver<R> receiver)
+      throws IOException {
+    HttpCall<Q, R> call = new HttpCall<>(definition.getMethodDescriptor(), connection(caller));
     Context context = CallDeadline.within((int) LIMIT.toMillis());
     Context before = context.attach();
     try {
-      call.run(definition, headers(caller), request, LIMIT, receiver(method, response));
+      call.run(definition, headers(caller), request, LIMIT, receiver);
     } finally {
       context.detach(before);
     }

@@ -1,5 +1,10 @@
 package dev.holdfast.server.console;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonSerializer;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
@@ -15,6 +20,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /// The messages of the API as JSON, with the field names that Protobuf defines for it.
 final class ApiJson {
@@ -30,6 +36,13 @@ final class ApiJson {
 
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().omittingInsignificantWhitespace().usingTypeRegistry(DETAILS);
+
+  private static final Gson GSON =
+      new GsonBuilder()
+          .registerTypeHierarchyAdapter(
+              Message.class,
+              (JsonSerializer<Message>) (message, _, _) -> JsonParser.parseString(print(message)))
+          .create();
 
   private ApiJson() {}
 
@@ -54,6 +67,12 @@ final class ApiJson {
     } catch (InvalidProtocolBufferException unknownDetail) {
       throw new IllegalStateException("a detail of an error has no descriptor", unknownDetail);
     }
+  }
+
+  /// The values by their names. Messages among them, also in lists and maps, are written as the API
+  /// writes them.
+  static JsonElement object(Map<String, ?> values) {
+    return GSON.toJsonTree(values);
   }
 
   /// The status of a failed call, with its details.

@@ -1,8 +1,8 @@
 package dev.holdfast.server.console;
 
 import com.google.protobuf.Struct;
-import dev.holdfast.access.Access;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.UnexpectedFailure;
@@ -30,6 +30,8 @@ public final class Console implements HttpHandler {
   private static final String OWN_HEADER = "Holdfast-Console";
 
   private static final String API = PATH + "/api/";
+  private static final String FORMS = PATH + "/forms/";
+  private static final String EXPORT = PATH + "/export";
   private static final String SESSION = PATH + "/session";
   private static final String NODE = "node=";
 
@@ -37,11 +39,24 @@ public final class Console implements HttpHandler {
   private final TrustedHosts hosts;
   private final SignIn signIn;
   private final ApiBridge api;
+  private final Forms forms;
+  private final ZoneDownload download;
 
-  private Console(TrustedHosts hosts, SignIn signIn, ApiBridge api) {
-    this.hosts = hosts;
-    this.signIn = signIn;
-    this.api = api;
+  private Console(Ground ground) {
+    this.hosts = new TrustedHosts(ground.host(), ground.isProtected());
+    this.signIn =
+        new SignIn(
+            ground.node(),
+            ground.isProtected(),
+            ground.authentication(),
+            () -> ground.state().get().access());
+    this.api =
+        new ApiBridge(
+            ground.services(),
+            ground.interceptors(),
+            new OtherNodes(ground.node(), ground.peers(), ground.authentication()));
+    this.forms = new Forms(ground.authentication(), ground.state(), api);
+    this.download = new ZoneDownload(ground.state(), api);
   }
 
   /// What the console uses of its node.
@@ -54,26 +69,23 @@ public final class Console implements HttpHandler {
       String host,
       boolean isProtected,
       Authentication authentication,
-      Supplier<Access> access,
+      Supplier<State> state,
       Peers peers,
       List<BindableService> services,
       List<ServerInterceptor> interceptors) {}
 
   public static Console on(Ground ground) {
-    return new Console(
-        new TrustedHosts(ground.host(), ground.isProtected()),
-        new SignIn(ground.node(), ground.isProtected(), ground.authentication(), ground.access()),
-        new ApiBridge(
-            ground.services(),
-            ground.interceptors(),
-            new OtherNodes(ground.node(), ground.peers(), ground.authentication())));
+    return new Console(ground);
   }
 
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     protect(exchange);
     String path = exchange.request().uri().getPath();
-    if (path.equals(SESSION) || path.startsWith(API)) {
+    if (path.equals(SESSION)
+        || path.equals(EXPORT)
+        || path.startsWith(API)
+        || path.startsWith(FORMS)) {
       answer(exchange, path);
     } else {
       file(exchange, path);
@@ -107,6 +119,11 @@ public final class Console implements HttpHandler {
       byte[] body = exchange.request().body();
       if (path.equals(SESSION)) {
         response.message(session(exchange, body));
+      } else if (path.equals(EXPORT)) {
+        download.send(body, signIn.shown(exchange.request()), exchange);
+      } else if (path.startsWith(FORMS)) {
+        response.json(
+            forms.read(path.substring(FORMS.length()), body, signIn.shown(exchange.request())));
       } else {
         api.call(
             path.substring(API.length()),

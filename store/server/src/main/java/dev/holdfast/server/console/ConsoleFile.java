@@ -36,6 +36,14 @@ record ConsoleFile(String contentType, byte[] octets) {
           "actions.js",
           "rates.js",
           "zones.js",
+          "zone.js",
+          "zone-facts.js",
+          "zone-forms.js",
+          "fields.js",
+          "records.js",
+          "record-rows.js",
+          "record-editor.js",
+          "record-changes.js",
           "traffic.js",
           "timeline.js");
 

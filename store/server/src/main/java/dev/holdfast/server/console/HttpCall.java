@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 /// and the thread of the HTTP request writes them.
 final class HttpCall<Q, R> extends ServerCall<Q, R> {
 
+  static final Status TOO_LATE =
+      Status.DEADLINE_EXCEEDED.withDescription("The node did not answer in time");
+
   /// Responses in the queue from which on a stream waits.
   private static final int QUEUED = 4;
 
@@ -87,9 +90,7 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
   }
 
   private Status timeUp() {
-    return method.getType() == MethodDescriptor.MethodType.UNARY
-        ? Status.DEADLINE_EXCEEDED.withDescription("The node did not answer in time")
-        : Status.OK;
+    return method.getType() == MethodDescriptor.MethodType.UNARY ? TOO_LATE : Status.OK;
   }
 
   private Optional<Event<R>> next(long deadline) {

@@ -1,5 +1,6 @@
 package dev.holdfast.server.console;
 
+import com.google.gson.JsonElement;
 import com.google.protobuf.MessageOrBuilder;
 import dev.holdfast.server.http.HttpExchange;
 import io.grpc.Metadata;
@@ -19,6 +20,10 @@ final class JsonResponse {
 
   void message(MessageOrBuilder message) throws IOException {
     whole(200, ApiJson.print(message));
+  }
+
+  void json(JsonElement value) throws IOException {
+    whole(200, value.toString());
   }
 
   /// Sends one message of a stream.

@@ -294,6 +294,10 @@ public final class HeadScan {
             .setState(stateOf(place));
     find(place).ifPresent(stored -> addHead(stored, message));
     branchOf(place.source()).map(HeadMessages::message).ifPresent(message::setBranch);
+    Optional.ofNullable(state.sources().byName().get(place.source()))
+        .map(Source::files)
+        .map(files -> files.location().isEmpty() ? files.directory() : files.location())
+        .ifPresent(message::setFilesLocation);
     return message.build();
   }
 

@@ -199,9 +199,14 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
   public void listSecondaries(
       ListSecondariesRequest request, StreamObserver<ListSecondariesResponse> observer) {
     Pagination page = Pagination.of(request);
+    Optional<DomainName> zone =
+        Optional.of(request.getZone())
+            .filter(text -> !text.isEmpty())
+            .map(text -> Names.read(Field.of("zone"), text));
     var filled =
         page.fill(
             secondaries.get().stream()
+                .filter(one -> zone.map(one.zone()::equals).orElse(true))
                 .filter(one -> page.after().filter(key -> key(one).compareTo(key) <= 0).isEmpty())
                 .iterator(),
             ZoneService::key,

@@ -1,7 +1,8 @@
 // The actions of an operator. Each one sends exactly the request that the node has previewed.
-import { call, change } from './api.js';
+import { ApiError, call, change } from './api.js';
 import { offer } from './dialog.js';
 import { changesNothing, effect } from './effect.js';
+import { refusedStep } from './override.js';
 import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
 const { div, input, label, option, p, select } = tags;
 
@@ -42,11 +43,20 @@ async function obstacles(_, { networks, force }) {
   ];
 }
 
-const rollBackFields = ({ leaveUnfrozen, overrideIds = [] }, { refusals }, types = []) => [
+const overrideField = ({ overrideIds = [] }, { refusals = [] }) => (overrideIds.length > 0 || refusals.some(({ neededOverride }) => neededOverride))
+  && label({}, 'Override ids ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off', placeholder: 'if one is granted', defaultValue: overrideIds.join(' ') }));
+
+const chosenOverrides = ({ overrides }) => ({ overrideIds: overrides?.value.match(/\d+/g) || [] });
+
+const rollBackFields = (request, preview, types = []) => [
   types.length > 1 && label({}, 'Record sets ', select({ name: 'type' }, option({ value: '' }, 'all'), types.map(type => option({}, type)))),
-  (refusals || overrideIds.length > 0) && label({}, 'Override ids ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off' })),
-  label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !leaveUnfrozen }), ' Also freeze the restored names against all plans'),
+  overrideField(request, preview),
+  label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !request.leaveUnfrozen }), ' Also freeze the restored names against all plans'),
 ];
+
+const write = (title, method, firstSet) => ({
+  title, method, subject: request => `${firstSet(request).name} ${firstSet(request).type}`, fields: overrideField, chosen: chosenOverrides,
+});
 
 // By the field of an OperatorAction. `chosen` turns the dialog's `fields` into a part of the request.
 const ACTIONS = {
@@ -58,34 +68,66 @@ const ACTIONS = {
   freeze: { title: 'Freeze', method: 'FreezeService/Freeze', subject: ({ endpoints }) => endpoints[0] },
   unfreeze: { title: 'Unfreeze', method: 'FreezeService/Unfreeze', subject: ({ endpoints }) => endpoints[0] },
   giveBack: { title: 'Give back', method: 'RecordSetService/GiveBack', subject: ({ names }) => `${names[0]} to its plan files` },
+  put: write('Save', 'RecordSetService/PutRecordSets', ({ recordSets }) => recordSets[0]),
+  delete: write('Delete', 'RecordSetService/DeleteRecordSets', ({ keys }) => keys[0]),
+  transact: write('Save', 'RecordSetService/Transact', ({ then }) => then.put[0]),
   rollBack: {
     title: 'Roll back',
     method: 'PlanService/RollBack',
     subject: ({ allOfPlan, endpoints }) => (allOfPlan ? `plan ${allOfPlan}` : endpoints[0]),
     fields: rollBackFields,
-    chosen: ({ type, overrides, freeze }) => ({ type: type?.value, overrideIds: overrides?.value.match(/\d+/g) || [], leaveUnfrozen: !freeze.checked }),
+    chosen: form => ({ ...(form.type && { type: form.type.value }), ...chosenOverrides(form), leaveUnfrozen: !form.freeze.checked }),
   },
 };
 
-async function prepare(action, types) {
+const lacksPrecondition = ({ refusals = [] }) => refusals.some(({ rule }) => rule === 'precondition');
+
+const failsComparison = ({ header }) => (header.effect?.notes || []).some(({ kind }) => kind === 'EFFECT_KIND_COMPARISON_FAILS');
+
+// A transaction whose comparison is false succeeds without a change. For the dialog, that is a lost compare-and-swap.
+async function send(method, request, reason) {
+  const response = await change(method, request, reason);
+  if (request.comparisons && !response.comparisonsHeld) {
+    throw new ApiError({ message: 'The name has changed in the meantime.', details: [{ refusals: [{ rule: 'precondition' }] }] });
+  }
+  return response;
+}
+
+// The dialog's step for an OperatorAction. All `extras` are optional:
+//   types         the record types of which a rollback can pick one
+//   intro         stands above the preview
+//   overtaken()   returns the next step if a compare-and-swap has lost
+//   back, undo    as in `confirmation`
+export async function prepare(action, extras = {}) {
+  const { types, intro, overtaken, back, undo } = extras;
   const [[name, request]] = Object.entries(action);
   const { title, method, subject, more, fields, chosen } = ACTIONS[name];
   const preview = await call('OverviewService/PreviewAction', { action });
+  if (overtaken && (lacksPrecondition(preview) || failsComparison(preview))) {
+    return overtaken();
+  }
   const { header, refusals } = preview;
+  const again = changes => prepare({ [name]: { ...request, ...changes } }, extras);
+  const step = refusals
+    ? await refusedStep(refusals, chosen && (id => again({ overrideIds: [...request.overrideIds || [], id] })))
+    : { preview: [effect(header), await more?.(preview, request)], run: !changesNothing(header) && (reason => send(method, request, reason)) };
   return {
+    ...step,
     title,
     subject: subject(request),
-    preview: refusals ? problem({ message: refusals[0].message, refusals }) : [effect(header), await more?.(preview, request)],
+    preview: [intro, step.preview],
     fields: fields?.(request, preview, types),
-    revise: chosen && (form => prepare({ [name]: { ...request, ...chosen(form) } }, types)),
-    run: !refusals && !changesNothing(header) && (reason => change(method, request, reason)),
+    revise: chosen && (form => again(chosen(form))),
+    recover: error => lacksPrecondition(error) && overtaken?.(),
+    back,
+    undo,
   };
 }
 
 const titleOf = action => ACTIONS[Object.keys(action)[0]].title;
 
 // `types` are the record types of which a rollback can pick one.
-export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(text + ' …', () => prepare(action, types), set);
+export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(text + ' …', () => prepare(action, { types }), set);
 
 // A concern can have several drains, whose buttons then carry their numbers.
 export const actionButtons = (actions = [], set) => actions.map(action =>

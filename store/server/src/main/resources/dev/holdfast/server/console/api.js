@@ -4,30 +4,33 @@ const HEADERS = { 'Holdfast-Console': '1', 'Content-Type': 'application/json' };
 
 const UNKNOWN = 2;
 const NOT_FOUND = 5;
-const PERMISSION_DENIED = 7;
+export const PERMISSION_DENIED = 7;
 const PAGE_SIZE = 1000;
 
 // The node ends every call and stream after 20 seconds, so a longer one is lost.
 const TIME_LIMIT = 25000;
+const EXPORT_TIME_LIMIT = 600000;
 
 // With these codes a change may have been made. A broken response has none.
 const UNKNOWN_OUTCOME = [undefined, UNKNOWN, 4];
 
 export const LOCAL = { consistency: 'CONSISTENCY_LOCAL' };
 
-// A failed call: `code` as in google.rpc.Code, and the rules that refused it.
+// A failed call: `code` as in google.rpc.Code, the rules that refused it, and the `problems` of its fields by their names.
 export class ApiError extends Error {
   constructor(status) {
     super(status.message || 'The node did not answer');
     this.code = status.code;
     this.unanswered = Boolean(status.unanswered);
     this.refusals = (status.details || []).flatMap(detail => detail.refusals || []);
+    this.isOfForm = Boolean(status.problems);
+    this.problems = status.problems
+      || Object.fromEntries((status.details || []).flatMap(detail => detail.fieldViolations || []).map(({ field, description }) => [field, description]));
   }
 }
 
 // `receive` reads the body of a successful response. The time limit covers the body too, because a node can hang in the middle of it.
-async function send(path, method, body, receive = response => response.json(), stopped = undefined) {
-  const signal = AbortSignal.any([AbortSignal.timeout(TIME_LIMIT), stopped].filter(Boolean));
+async function send(path, method, body, receive = response => response.json(), signal = AbortSignal.timeout(TIME_LIMIT)) {
   try {
     const response = await fetch('/console/' + path, { method, headers: HEADERS, body, signal });
     if (!response.ok) {
@@ -45,6 +48,18 @@ export async function call(method, request, node) {
   const where = node ? '?node=' + encodeURIComponent(node) : '';
   return send('api/holdfast.v1.' + method + where, 'POST', JSON.stringify(request || {}));
 }
+
+// Has the node read a form, because the parsers and their rules are there. `name` is one of those in Forms.java.
+export async function readForm(name, input = {}) {
+  const result = await send('forms/' + name, 'POST', JSON.stringify(input));
+  if (result.problems) {
+    throw new ApiError({ message: Object.values(result.problems).join('; '), problems: result.problems });
+  }
+  return result;
+}
+
+// The zone file, as a Blob.
+export const exportZone = name => send('export', 'POST', JSON.stringify({ name, read: LOCAL }), response => response.blob(), AbortSignal.timeout(EXPORT_TIME_LIMIT));
 
 // The request ids of changes whose outcome is unknown, by their content.
 const unknown = new Map();
@@ -107,7 +122,8 @@ export function stream(method, request, receive, failed) {
   (async () => {
     while (!stopping.signal.aborted) {
       try {
-        await send('api/holdfast.v1.' + method, 'POST', JSON.stringify(request()), response => readLines(response, receive), stopping.signal);
+        await send('api/holdfast.v1.' + method, 'POST', JSON.stringify(request()), response => readLines(response, receive),
+          AbortSignal.any([AbortSignal.timeout(TIME_LIMIT), stopping.signal]));
       } catch (error) {
         if (!stopping.signal.aborted) {
           failed(error);

@@ -1,46 +1,20 @@
 // One name: why it answers as it does, what each node answers, its past, guards and freezes. Without a name: a search.
 import { actionButton } from './actions.js';
-import { LOCAL, all, call, stream, unlessMissing } from './api.js';
+import { LOCAL, call, stream, unlessMissing } from './api.js';
 import { confirmation, offer, outcome } from './dialog.js';
 import { explanation, isHeldAgainstPlans, readExplanation } from './explanation.js';
-import { absolute, filters } from './filters.js';
+import { filters } from './filters.js';
 import { editList, followHistory, historyList, readEdits } from './history.js';
 import { override } from './override.js';
-import { badge, cut, endpointLink, generationLink, grid, loaded, part, records, tags, when } from './parts.js';
+import { badge, generationLink, grid, loaded, part, records, tags, when, zoneAddress } from './parts.js';
 import { poll } from './polling.js';
-const { div, form, h1, input, label, p } = tags;
+import { recordList, startRecords } from './records.js';
+const { a, div, h1, p, section } = tags;
 
-const SHOWN = 50;
 const EVERY = 5000;
 
 export function start(name, set) {
-  return name ? startOne(name, set) : startSearch(set);
-}
-
-function startSearch(set) {
-  let latest = 0;
-  const search = async text => {
-    const own = ++latest;
-    try {
-      const found = await all('RecordSetService/ListRecordSets', { selection: { namePart: text }, read: LOCAL }, 'endpoints', SHOWN);
-      if (own === latest) {
-        set({ found: { ...found, text: text.trim(), at: new Date().toISOString() }, error: null });
-      }
-    } catch (error) {
-      if (own === latest) {
-        set({ error });
-      }
-    }
-  };
-  // A store may have a million names: a search begins when the user pauses.
-  let pause;
-  const searchSoon = text => {
-    clearTimeout(pause);
-    pause = setTimeout(() => search(text), 200);
-  };
-  set({ searchSoon });
-  search('');
-  return () => clearTimeout(pause);
+  return name ? startOne(name, set) : startRecords('', set);
 }
 
 function startOne(name, set) {
@@ -76,11 +50,11 @@ function startOne(name, set) {
 }
 
 async function readRules(name) {
-  const [{ guards = [] } = {}, { freezes = [] }] = await Promise.all([
+  const [{ guards = [], zone } = {}, { freezes = [] }] = await Promise.all([
     unlessMissing(call('GuardService/GetGuards', { name, read: LOCAL })),
     call('FreezeService/ListFreezes', { holding: name, read: LOCAL }),
   ]);
-  return { guards: guards.filter(guard => RULE_SOURCES[guard.source]), freezes };
+  return { zone, guards: guards.filter(guard => RULE_SOURCES[guard.source]), freezes };
 }
 
 async function readAnswers(name) {
@@ -99,18 +73,11 @@ async function answer(name, client, node, own) {
 
 export const view = (data, user) => (data.name ? viewOne(data, user) : viewSearch(data));
 
-const viewSearch = ({ searchSoon, found, error }) => div({},
+const viewSearch = data => div({},
   h1({}, 'Names'),
-  form({ role: 'search', onSubmit: event => event.preventDefault() },
-    label({}, 'Part of the name ', input({ type: 'search', onInput: event => searchSoon(event.target.value) }))),
-  loaded(found, error, ({ entries, more, text, at }) => [
-    p({ class: 'quiet' }, 'This list is from ', when(at), ', and changes only when you search again.'),
-    entries.length === 0 && text.includes('.') && p({}, 'A wildcard may answer for this name. See why DNS answers as it does for ', endpointLink(absolute(text))),
-    grid('Names', ['name', 'records', 'generation', 'live since'], entries.map(endpoint => [
-      endpointLink(endpoint.name), records(endpoint.recordSets), generationLink(endpoint.generation), when(endpoint.enactedAt),
-    ]), 'No name'),
-    cut(more, `The first ${SHOWN} are shown. Type more of the name to see others, or list all with 'holdfast records list'.`),
-  ]));
+  outcome(data),
+  section({ 'aria-label': 'Records' }, recordList(data)),
+  confirmation(data, data.set, data.search));
 
 // What one client gets from a node, and by which rule.
 const forClient = (client, { place, hasPlaces, answers = [] }) => div({},
@@ -146,6 +113,7 @@ function viewOne(data, user) {
   const { name, rules, rulesError, answers, answersError, explained, explainedError, explain, set, load } = data;
   return div({},
     div({ class: 'headline' }, h1({}, name), rules && user.mayChange && buttons(data)),
+    rules?.zone && p({}, a({ href: zoneAddress(rules.zone, { name: name.split('@')[0] }) }, `Its records in the zone ${rules.zone}`)),
     outcome(data),
     rules?.freezes.map(frozen),
     explanation(explained, explainedError, explain),

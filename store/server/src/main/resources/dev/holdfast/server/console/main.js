@@ -9,12 +9,13 @@ import * as plan from './plan.js';
 import * as pools from './pools.js';
 import * as audit from './audit.js';
 import * as drift from './drift.js';
+import * as zone from './zone.js';
 import * as zones from './zones.js';
 import * as traffic from './traffic.js';
 const { a, button, div, form, h1, header, img, input, label, main, nav, p, pre, span, strong } = tags;
 
 // By the first part of the address after `#/`.
-const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zones, traffic };
+const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zone, zones, traffic };
 const LINKS = [['', 'Overview'], ['endpoint', 'Names'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones'], ['traffic', 'Traffic']];
 
 const STATUS_EVERY = 3000;
@@ -32,7 +33,8 @@ let visits = 0;
 
 function address() {
   const [name = '', ...rest] = location.hash.split('?')[0].replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-  return { name: VIEWS[name] ? name : '', subject: rest.join('/') };
+  const subject = rest.join('/');
+  return { name: name === 'zone' && !subject ? 'zones' : VIEWS[name] ? name : '', subject };
 }
 
 // Views keep their data in one object, and change it only with `set`.
@@ -84,7 +86,7 @@ async function signOut() {
 const Top = () => header({},
   span({ class: 'product' }, img({ src: '/console/icon.svg', alt: '' }), 'Holdfast'),
   nav({ 'aria-label': 'Views' }, LINKS.map(([link, text]) =>
-    a({ href: '#/' + link, 'aria-current': link === current ? 'page' : undefined }, text))),
+    a({ href: '#/' + link, 'aria-current': link === (current === 'zone' ? 'zones' : current) ? 'page' : undefined }, text))),
   span({ class: 'user' }, user.caller ? `${user.caller} at ${user.node}, read at ${clock(readAt())}` : '',
     user.token && button({ class: 'plain', onClick: signOut }, 'Sign out')));
 
@@ -120,15 +122,20 @@ function draw() {
     div({ key: visits, class: drawnAsOld ? 'old' : undefined }, view))), document.body);
 }
 
-// Digits open the views, and `/` goes to the search field.
+// Digits open the views, `/` goes to the search field, and a button may name a key of its own.
 function key(event) {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog') || /INPUT|TEXTAREA|SELECT/.test(event.target.tagName)) {
     return;
   }
   const link = LINKS[Number(event.key) - 1];
   const search = document.querySelector('input[type=search]');
+  const own = [...document.querySelectorAll('[aria-keyshortcuts]')].find(one => one.getAttribute('aria-keyshortcuts') === event.key);
   if (link) {
     location.hash = '#/' + link[0];
+  } else if (own) {
+    event.preventDefault();
+    own.focus();
+    own.click();
   } else if (event.key === '/' && search) {
     event.preventDefault();
     search.focus();

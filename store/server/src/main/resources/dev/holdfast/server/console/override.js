@@ -1,10 +1,11 @@
-// The dialog that grants an override for one name.
-import { change } from './api.js';
-import { tags } from './parts.js';
+// Grants overrides: in advance for one name, or for the change that a guard has just refused.
+import { change, readForm } from './api.js';
+import { problem, tags } from './parts.js';
 const { div, input, label, li, option, p, select, ul } = tags;
 
 const OVERRIDABLE = ['never-empty', 'min-addresses', 'max-removal', 'velocity', 'ttl-range', 'families', 'allowed-networks'];
 const HOUR = 3600;
+const MINUTES_FOR_ONE_CHANGE = 10;
 
 export const override = (name, guards) => {
   const rules = guards.filter(guard => OVERRIDABLE.includes(guard.rule));
@@ -22,3 +23,32 @@ export const override = (name, guards) => {
     result: response => `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with holdfast plan enact GEN ${name} --override ${response.override.id}`,
   };
 };
+
+// The `preview` of a refused action, and its `grant` if an override lifts all refusals and the user may grant it. `retry(id)`
+// prepares the action again with that override.
+export async function refusedStep(refusals, retry) {
+  const error = { message: refusals[0].message, refusals };
+  if (!retry || !refusals.every(({ neededOverride }) => neededOverride)) {
+    return { preview: problem(error) };
+  }
+  const needed = field => [...new Set(refusals.flatMap(({ neededOverride }) => neededOverride[field]))];
+  const [rules, endpoints] = [needed('rules'), needed('endpoints')];
+  const { changeable } = await readForm('controls', { names: endpoints });
+  const others = endpoints.filter(name => !changeable.includes(name));
+  if (others.length > 0) {
+    return { preview: [problem(error), p({}, `Only an operator of ${others.join(', ')} may grant this override.`)] };
+  }
+  // If the new preview fails, a second attempt must not grant a second override.
+  let granted;
+  return {
+    preview: [
+      problem(error, { offersOverride: true }),
+      p({}, `You may override ${rules.join(', ')} at ${endpoints.join(', ')} for one change within ${MINUTES_FOR_ONE_CHANGE} minutes. `,
+        'The audit log records the override with your reason. You see the preview before anything changes.'),
+    ],
+    grant: async reason => {
+      granted ||= await change('OverrideService/GrantOverride', { rules, endpoints, expiresIn: `${MINUTES_FOR_ONE_CHANGE * 60}s`, uses: 1 }, reason);
+      return retry(granted.override.id);
+    },
+  };
+}

@@ -38,6 +38,9 @@ export function when(timestamp) {
 
 const isShortWord = cell => typeof cell === 'string' && /^\S{1,32}$/.test(cell);
 
+// Ties a row of a grid to its subject, so that the focus stays with that subject when other rows come and go.
+export const keyed = (key, cells) => Object.assign(cells, { key });
+
 // A row is a list of cells, or one element that spans all columns.
 export function grid(caption, columns, rows, empty) {
   return rows.length === 0
@@ -45,7 +48,7 @@ export function grid(caption, columns, rows, empty) {
     : div({ class: 'wide', tabindex: 0, role: 'group', 'aria-label': caption },
       table({},
         thead({}, tr({}, columns.map(name => th({ scope: 'col' }, name)))),
-        tbody({}, rows.map(cells => tr({}, !Array.isArray(cells) ? td({ colspan: columns.length }, cells)
+        tbody({}, rows.map(cells => tr({ key: cells.key }, !Array.isArray(cells) ? td({ colspan: columns.length }, cells)
           : cells.map((cell, i) => td({ 'data-label': columns[i] }, div({ class: isShortWord(cell) ? 'word' : undefined }, cell))))))));
 }
 
@@ -56,6 +59,10 @@ export const counted = (count, noun) => `${count} ${noun}${Number(count) === 1 ?
 export const badge = (kind, text) => span({ class: 'badge ' + kind }, text);
 
 export const endpointLink = name => a({ href: '#/endpoint/' + encodeURIComponent(name), class: 'name' }, name);
+
+export const zoneAddress = (zone, filters) => `#/zone/${encodeURIComponent(zone)}${filters ? '?' + new URLSearchParams(filters) : ''}`;
+
+export const zoneLink = zone => a({ href: zoneAddress(zone), class: 'name' }, zone);
 
 // What a command of the audit log was about, with links to names and plans.
 export const subjects = (names = [], most = Infinity) => [names.slice(0, most).map(name => div({}, subject(name))), names.length > most && '…'];
@@ -111,13 +118,13 @@ export const loaded = (value, error, show) => problem(error) || (value ? show(va
 // The note on a list that is cut short. `text` also says how to get the rest.
 export const cut = (isCut, text) => Boolean(isCut) && p({ class: 'quiet cut', role: 'status' }, text);
 
-// The error of a call, with each rule that refused it.
-export function problem(error) {
+// The error of a call, with each rule that refused it. A dialog that offers the override itself needs no command for it.
+export function problem(error, { offersOverride } = {}) {
   return error && div({ class: 'problem', role: 'alert' },
     p({}, error.message),
     error.refusals && error.refusals.length > 1
       && ul({}, error.refusals.map(refusal => li({}, refusal.message))),
-    (error.refusals || []).map(refusal => refusal.neededOverride?.command).filter(Boolean)
+    !offersOverride && (error.refusals || []).map(refusal => refusal.neededOverride?.command).filter(Boolean)
       .map(command => p({}, `To allow it, run '${command}', and enter the id that it prints.`)));
 }
 
@@ -133,7 +140,7 @@ export function plot(name, values) {
 const values = set => (set.values || []).map((value, i) => value + (set.weights ? ` (weight ${set.weights[i]})` : ''));
 
 // The values of the variants, each with its rule, and then those of the default rule.
-const allValues = set => [
+export const allValues = set => [
   ...(set.variants || []).flatMap((variant, i) =>
     values(variant).map(value => `${value} (rule ${i + 1}: ${[...variant.subnets || [], ...variant.places || []].join(' ')})`)),
   ...values(set),

@@ -1,27 +1,23 @@
 // The zones with their protections and their load. The address holds the search text.
 import { LOCAL, all } from './api.js';
+import { confirmation, offer, outcome } from './dialog.js';
 import { poll } from './polling.js';
-import { badge, counted, cut, duration, grid, loaded, planLink, tags, version, when } from './parts.js';
+import { badge, counted, cut, duration, grid, keyed, loaded, planLink, tags, version, when, zoneLink } from './parts.js';
 import { followRates, rateText, zoneRates } from './rates.js';
-const { a, details, div, form, h1, input, label, span, summary } = tags;
+import { signingText } from './zone-facts.js';
+import { createStep, importStep } from './zone-forms.js';
+const { details, div, form, h1, input, label, span, summary } = tags;
 
 const SHOWN = 200;
 
 const GATE_RESULTS = { GATE_VERDICT_PASSED: 'passed', GATE_VERDICT_FAILED: 'failed' };
-
-const SIGNING = {
-  SIGNING_STAGE_STARTING: 'starting',
-  SIGNING_STAGE_SIGNED: 'signed',
-  SIGNING_STAGE_SHARED: 'shared with another signer',
-  SIGNING_STAGE_ENDING: 'ending',
-};
 
 export function start(text, set) {
   let stopZones = () => {};
   const search = namePart => {
     stopZones();
     history.replaceState(null, '', '#/zones' + (namePart && '/' + encodeURIComponent(namePart)));
-    set({ text: namePart, search });
+    set({ text: namePart, search, set });
     stopZones = poll(() => all('OverviewService/ListZoneSummaries', { namePart, read: LOCAL }, 'zones', SHOWN), (zones, error) => set({ zones, error })).stop;
   };
   search(text);
@@ -52,8 +48,8 @@ const stages = zone => div({},
   (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${counted(plan.endpointCount, 'name')}`, div({ class: 'quiet' }, version(plan.files)))),
   div({ class: 'quiet' }, zone.policy.stagePercents.join(' %, ') + ' %; ', gate(zone)));
 
-const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => [
-  [a({ href: '#/drift/' + encodeURIComponent(zone.name), class: 'name' }, zone.name), zone.freeze && [' ', badge('bad', 'frozen')]],
+const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => keyed(zone.name, [
+  [zoneLink(zone.name), zone.freeze && [' ', badge('bad', 'frozen')]],
   zone.endpointCount,
   [
     guards && details({}, summary({}, `${guards.length} set`), guards.map(({ rule, limit }) => div({}, `${rule}: ${limit}`))),
@@ -61,20 +57,25 @@ const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) 
   ],
   budget ? badge(budget.left ? '' : 'bad', `${budget.left || 0} of ${budget.allowed} in ${duration(parseFloat(budget.window))}`) : 'no budget',
   rollout.policy ? stages(rollout) : 'no stages',
-  [SIGNING[signing] || (zone.signed ? 'signed elsewhere' : 'unsigned'), signingProblem && div({ class: 'removed' }, signingProblem)],
+  [signingText(signing, zone), signingProblem && div({ class: 'removed' }, signingProblem)],
   codes ? rateText(codes) : '–',
-];
+]);
 
-export function view({ text, search, zones, error, rates = {} }) {
+export function view(data, user) {
+  const { text, search, zones, error, rates = {}, set } = data;
   const silent = Object.keys(rates).filter(id => rates[id].error);
   return div({},
-    h1({}, 'Zones'),
+    div({ class: 'headline' }, h1({}, 'Zones'), user.mayChange && div({ class: 'actions' },
+      offer('Create a zone …', () => createStep(), set, { class: 'go', 'aria-keyshortcuts': 'a' }),
+      offer('Import a zone file …', () => importStep({}), set))),
+    outcome(data),
     form({ role: 'search', onSubmit: event => event.preventDefault() },
       label({}, 'Part of the name ', input({ type: 'search', value: text, onInput: event => search(event.target.value) }))),
     loaded(zones, error, ({ entries, more }) => [
       cut(silent.length, `The queries of these nodes are missing, because they do not answer: ${silent.join(', ')}.`),
       cut(more, `The first ${entries.length} zones are shown. Type more of the name to see others.`),
       grid('Zones', ['zone', 'names', 'guards', 'budget left', 'rollout', 'signing', 'queries'],
-        entries.map(one => row(one, zoneRates(rates, one.zone.name))), 'No zone'),
-    ]));
+        entries.map(one => row(one, zoneRates(rates, one.zone.name))), text ? 'No zone has this text in its name.' : 'There is no zone yet.'),
+    ]),
+    confirmation(data, set, () => search(text)));
 }

@@ -1,13 +1,11 @@
-package dev.holdfast.cli.connect;
+package dev.holdfast.mapping;
 
-import dev.holdfast.cli.console.TypedValues;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.Soa;
 import java.util.List;
 
-/// What a zone has when a command creates it.
+/// The request for a zone that a command or the console creates, with the default SOA fields.
 public final class NewZone {
 
   public static final int TTL_SECONDS = 3_600;
@@ -19,10 +17,9 @@ public final class NewZone {
 
   private NewZone() {}
 
-  /// @param option with which the user has given the name servers
+  /// @param servers the name servers, of which the first is the primary
   public static CreateZoneRequest.Builder request(
-      String zone, String option, List<String> nameServers, int ttlSeconds) {
-    List<String> servers = TypedValues.read(option, RecordType.NS, nameServers);
+      String zone, List<String> servers, int ttlSeconds) {
     return CreateZoneRequest.newBuilder()
         .setName(zone)
         .setSoa(

@@ -1,0 +1,638 @@
+package dev.holdfast.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.holdfast.browser.ExampleData.HOSTILE;
+import static dev.holdfast.browser.Pages.REASON;
+import static dev.holdfast.browser.Pages.SCREENSHOTS;
+import static dev.holdfast.browser.Pages.confirm;
+import static dev.holdfast.browser.Pages.inspectLayouts;
+import static dev.holdfast.browser.Pages.press;
+import static dev.holdfast.browser.Pages.region;
+import static dev.holdfast.browser.Pages.submit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.RequestOptions;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.NewZone;
+import dev.holdfast.server.TestNodeFile;
+import dev.holdfast.server.TestSource;
+import dev.holdfast.v1.AccessRole;
+import dev.holdfast.v1.AccessScope;
+import dev.holdfast.v1.EnableAccessRequest;
+import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.GrantRoleRequest;
+import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.VersionOffer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: with access control on, an operator does a day's work on zones and records in the console,
+/// and nobody loses input, a routing policy or another person's change by it.
+///
+/// Ada is an operator of the store, Rita a reader, and Tom an operator of `team.work.example.`. The
+/// zone `eu.example.` is only looked at, and the tests change their own names in `work.example.`.
+class RecordsIT {
+
+  private static final String SHOWN = "eu.example.";
+  private static final String WORK = "work.example.";
+
+  @TempDir private static Path directory;
+
+  private static ProtectedNode node;
+  private static HoldfastClient admin;
+  private static ExampleData data;
+  private static Chromium chromium;
+  private static String ada;
+  private static String rita;
+  private static String tom;
+
+  private Page page;
+
+  @BeforeAll
+  static void start() throws IOException {
+    // Nothing listens at the discard port, so the secondary never tells its serial.
+    node =
+        ProtectedNode.start(
+            directory,
+            TestNodeFile.single().withTransfers().with("dns.notify", WORK + "=127.0.0.1:9"));
+    admin = node.admin();
+    data = new ExampleData(admin);
+    for (String zone : List.of(SHOWN, WORK)) {
+      admin
+          .zones()
+          .create(NewZone.request(zone, List.of("ns1.example.", "ns2.example."), 3600).build());
+    }
+    fillZones();
+    AccessScope.Builder store = AccessScope.newBuilder().setStore(true);
+    grant("admin", AccessRole.ACCESS_ROLE_ADMIN, store);
+    grant("ada", AccessRole.ACCESS_ROLE_OPERATOR, store);
+    grant("rita", AccessRole.ACCESS_ROLE_READER, store);
+    grant(
+        "tom", AccessRole.ACCESS_ROLE_OPERATOR, AccessScope.newBuilder().setSuffix("team." + WORK));
+    admin.access().enable(EnableAccessRequest.getDefaultInstance());
+    ada = node.token("ada");
+    rita = node.token("rita");
+    tom = node.token("tom");
+    chromium = new Chromium();
+  }
+
+  private static void fillZones() {
+    TestSource source = new TestSource(node.cluster().leader(), "dns", "Move the shop");
+    for (String name : List.of("shop." + SHOWN, "www." + SHOWN, "filed." + WORK)) {
+      String zone = name.substring(name.indexOf('.') + 1);
+      VersionOffer.Builder offer = source.version("p1", "ab", TestSource.files(zone, 2));
+      offer.getCheckoutBuilder().setBranch("main");
+      data.enact("", source.plan(offer, name, "192.0.2.80"));
+    }
+    data.put("shop." + SHOWN, "198.51.100.80");
+    data.put(SHOWN, "MX", "10 mail.eu.example.");
+    data.put(SHOWN, "TXT", "\"v=spf1 mx -all\"");
+    data.put(SHOWN, "CAA", "0 issue \"letsencrypt.org\"");
+    data.put("_sip._tcp." + SHOWN, "SRV", "10 5 5060 sip.eu.example.");
+    data.put("mail." + SHOWN, "AAAA", "2001:db8::25");
+    data.putVariants("intranet." + SHOWN);
+    data.reportBackends();
+    data.definePool();
+  }
+
+  private static void grant(String principal, AccessRole role, AccessScope.Builder scope) {
+    admin
+        .access()
+        .grant(
+            GrantRoleRequest.newBuilder()
+                .setPrincipal(principal)
+                .setRole(role)
+                .setScope(scope)
+                .build());
+  }
+
+  @AfterAll
+  static void stop() {
+    chromium.close();
+    admin.close();
+    node.close();
+  }
+
+  @AfterEach
+  void pageHasNoErrors() {
+    page.close();
+    chromium.assertNoProblems();
+  }
+
+  private void open(String token, String view) {
+    page = chromium.openWithToken(node.console() + "#/" + view, token);
+  }
+
+  /// Opens the zone of the tests at the names that contain `part`.
+  private void openWork(String part) {
+    open(ada, "zone/%s?name=%s".formatted(WORK, part));
+  }
+
+  private Locator dialog() {
+    return page.locator("dialog");
+  }
+
+  private Locator field(String label) {
+    return dialog().getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+  }
+
+  private Locator rows() {
+    return region(page, "Records").locator("tbody tr");
+  }
+
+  private Locator row(String text) {
+    return rows().filter(new Locator.FilterOptions().setHasText(text));
+  }
+
+  private Locator button(String name) {
+    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+  }
+
+  /// Waits until `focused` has the focus, types `text`, and presses `key`.
+  private void type(Locator focused, String text, String key) {
+    assertThat(focused).isFocused();
+    page.keyboard().insertText(text);
+    page.keyboard().press(key);
+  }
+
+  private void confirmByKeyboard(String reason) {
+    type(field("Reason"), reason, "Enter");
+    assertThat(dialog()).hasCount(0);
+    assertThat(page.locator(".notice")).isFocused();
+  }
+
+  /// Presses the Tab key until `target` has the focus, and then Enter.
+  private void tabTo(Locator target) {
+    for (int i = 0;
+        i < 40 && !(Boolean) target.evaluate("it => it === document.activeElement");
+        i++) {
+      page.keyboard().press("Tab");
+    }
+    assertThat(target).isFocused();
+    page.keyboard().press("Enter");
+  }
+
+  private static LiveEndpoint live(String name) {
+    return admin
+        .recordSets()
+        .read(GetRecordSetsRequest.newBuilder().addNames(name).build())
+        .getEndpoints(0);
+  }
+
+  private static List<String> records(String name) {
+    return live(name).getRecordSetsList().stream()
+        .flatMap(set ->
+            set.getValuesList().stream()
+                .map(value -> set.getType() + " " + set.getTtlSeconds() + " " + value))
+        .toList();
+  }
+
+  @Test
+  void createsAZoneAndAddsEditsAndDeletesRecordsByKeyboard() {
+    open(ada, "zones");
+    assertThat(button("Create a zone")).isVisible();
+    page.keyboard().press("a");
+    type(field("Name of the zone"), " Keys.Example", "Tab");
+    type(field("Name servers"), "ns1", "Enter");
+    assertThat(field("Name servers")).hasAccessibleDescription(Pattern.compile("not a fully qual"));
+    inspectLayouts(page, "create-zone");
+    page.keyboard().press("End");
+    type(field("Name servers"), ".example, ns2.example.", "Enter");
+    assertThat(dialog()).containsText("NS 3600 ns1.example.");
+    confirmByKeyboard("a new team");
+    inspectLayouts(page, "zones");
+    tabTo(page.locator(".notice a"));
+
+    assertThat(rows()).hasCount(1);
+    page.keyboard().press("a");
+    type(field("Name"), "@", "Tab");
+    page.keyboard().press("M");
+    page.keyboard().press("Tab");
+    type(field("TTL"), "1h", "Tab");
+    type(field("Preference"), "10", "Tab");
+    type(field("Mail server"), "Mail.keys.example", "Enter");
+    assertThat(dialog().locator(".added")).hasText("+ MX 3600 10 Mail.keys.example.");
+    confirmByKeyboard("mail");
+    assertThat(records("keys.example.")).contains("MX 3600 10 Mail.keys.example.");
+
+    tabTo(button("Edit keys.example. MX"));
+    assertThat(field("Preference")).isFocused();
+    page.keyboard().press("Control+a");
+    type(field("Preference"), "20", "Enter");
+    confirmByKeyboard("a backup only");
+    assertThat(row("MX")).containsText("20 Mail.keys.example.");
+
+    tabTo(button("Delete keys.example. MX"));
+    confirmByKeyboard("no mail");
+    assertThat(rows()).hasCount(1);
+    assertThat(live("keys.example.").getAuthor()).isEqualTo("ada");
+    assertThat(live("keys.example.").getReason()).isEqualTo("no mail");
+  }
+
+  @Test
+  void showsEachProblemAtItsFieldAndKeepsTheInputWhileThePageUpdates() {
+    openWork("_xmpp");
+    assertThat(region(page, "Records")).containsText("No record set matches");
+    press(page, "Add a record set");
+    field("Name").fill("_xmpp.elsewhere.");
+    field("Type").selectOption("SRV");
+    field("TTL").fill("soon");
+    field("Priority").fill("10");
+    field("Weight").fill("5");
+    field("Port").fill("70000");
+    field("Target").fill("chat");
+    press(page, "Preview");
+
+    assertThat(field("Name")).hasAccessibleDescription(Pattern.compile("outside the zone"));
+    assertThat(field("Name")).isFocused();
+    assertThat(field("TTL")).hasAccessibleDescription(Pattern.compile("'soon' is not a duration"));
+    assertThat(field("Port")).hasAccessibleDescription(Pattern.compile("not a number in 0..65535"));
+    assertThat(field("Target")).hasAccessibleDescription(Pattern.compile("not a fully qualified"));
+    assertThat(dialog().locator("[aria-invalid]")).hasCount(4);
+    inspectLayouts(page, "record-problems");
+
+    field("Name").fill("_xmpp");
+    field("TTL").fill("60");
+    field("Target").fill("chat.example");
+    field("Port").fill("52");
+    page.waitForResponse("**/Status", () -> {});
+    type(field("Port"), "69", "Enter");
+    assertThat(dialog().locator(".added")).hasText("+ SRV 60 10 5 5269 chat.example.");
+    confirm(page, "Save");
+    assertThat(rows()).hasCount(1);
+
+    press(page, "Roll back");
+    submit(page, "Grant the override");
+    confirm(page, "Delete");
+    assertThat(records("_xmpp." + WORK)).isEmpty();
+  }
+
+  @Test
+  void showsBothVersionsAfterALostRaceAndKeepsTheInput() {
+    String name = "race." + WORK;
+    data.put(name, "192.0.2.1");
+    openWork("race");
+    press(page, "Edit " + name);
+    field("IPv4 address").fill("192.0.2.2");
+    press(page, "Preview");
+    assertThat(dialog().locator(".added")).containsText("192.0.2.2");
+    data.put(name, "192.0.2.3");
+    submit(page, "Save");
+
+    assertThat(dialog().getByLabel("You started from")).containsText("A 60 192.0.2.1");
+    assertThat(dialog().getByLabel("Live now")).containsText("A 60 192.0.2.3");
+    assertThat(dialog().getByLabel("Your version")).containsText("A 60 192.0.2.2");
+    assertThat(dialog()).containsText("admin changed it");
+    assertThat(field("IPv4 address")).hasValue("192.0.2.2");
+    assertThat(records(name)).containsExactly("A 60 192.0.2.3");
+    inspectLayouts(page, "record-race");
+
+    // This time the other change comes before the preview.
+    data.put(name, "192.0.2.4");
+    press(page, "Preview");
+    assertThat(dialog().getByLabel("Live now")).containsText("A 60 192.0.2.4");
+    press(page, "Preview");
+    assertThat(field("Reason")).hasValue(REASON);
+    confirm(page, "Save");
+    assertThat(records(name)).containsExactly("A 60 192.0.2.2");
+
+    press(page, "Roll back");
+    confirm(page, "Roll back");
+    assertThat(records(name)).containsExactly("A 60 192.0.2.4");
+  }
+
+  @Test
+  void neitherAnAdditionNorAChangeOfTypeNorADeletionOverwritesWhatItHasNotShown() {
+    String name = "taken." + WORK;
+    data.put(name, "192.0.2.1");
+    openWork("taken");
+    press(page, "Add a record set");
+    field("Name").fill("taken");
+    field("IPv4 address").fill("192.0.2.2");
+    press(page, "Preview");
+    assertThat(dialog()).containsText("already has a record set of type A");
+    press(page, "Cancel");
+
+    press(page, "Edit " + name);
+    field("Type").selectOption("CNAME");
+    field("Target").fill("www.eu.example.");
+    press(page, "Preview");
+    assertThat(dialog().locator(".removed")).containsText("192.0.2.1");
+    data.put(name, "192.0.2.3");
+    submit(page, "Save");
+    assertThat(dialog().getByLabel("Live now")).containsText("192.0.2.3");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(records(name)).containsExactly("CNAME 60 www.eu.example.");
+
+    data.put("taken-too." + WORK, "TXT", "one");
+    press(page, "Search");
+    press(page, "Delete taken-too");
+    assertThat(dialog().locator(".removed")).containsText("one");
+    data.put("taken-too." + WORK, "TXT", "two");
+    submit(page, "Delete");
+    assertThat(dialog().getByLabel("Live now")).containsText("two");
+    assertThat(records("taken-too." + WORK)).containsExactly("TXT 60 \"two\"");
+  }
+
+  @Test
+  void offersTheOverrideOfAGuardAndThenTheRollback() {
+    String name = "guarded." + WORK;
+    data.put(name, "192.0.2.1");
+    openWork("guarded");
+    press(page, "Delete " + name);
+    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("never-empty");
+    assertThat(dialog().locator(".go")).hasCount(0);
+    inspectLayouts(page, "record-guard");
+
+    submit(page, "Grant the override");
+    assertThat(dialog().locator(".removed")).hasText("− A 60 192.0.2.1");
+    assertThat(records(name)).isNotEmpty();
+    confirm(page, "Delete");
+    assertThat(rows()).hasCount(0);
+    assertThat(admin.overrides().list().filter(it -> it.getEndpointsList().contains(name)))
+        .isEmpty();
+
+    press(page, "Roll back");
+    confirm(page, "Roll back");
+    assertThat(rows()).containsText("192.0.2.1");
+  }
+
+  @Test
+  void saysWhereThePlanFileIsAndGivesAManualChangeBack() {
+    openWork("filed");
+    assertThat(rows()).containsText("plan files");
+    press(page, "Edit filed");
+    assertThat(dialog()).containsText("work.example.yaml");
+    assertThat(dialog()).containsText("(source dns), at commit bbbbbbbb on main");
+    assertThat(dialog()).containsText("This is a manual change");
+    field("IPv4 address").fill("192.0.2.81");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(rows()).containsText("manual change");
+
+    press(page, "Give back");
+    confirm(page, "Give back");
+    assertThat(rows()).not().containsText("manual change");
+  }
+
+  @Test
+  void anEditKeepsPoolsAndVariantsUnlessItIsToldOtherwise() {
+    String pool = "policy-pool." + WORK;
+    String near = "policy-near." + WORK;
+    data.reportBackends();
+    data.definePool(pool, "192.0.2.1", "192.0.2.2");
+    data.putVariants(near);
+    openWork("policy");
+
+    press(page, "Edit " + near);
+    field("IPv4 address").fill("192.0.2.6");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(records(near)).containsExactly("A 60 192.0.2.6");
+    assertThat(live(near).getRecordSets(0).getVariants(0).getValuesList())
+        .containsExactly("192.0.2.3");
+
+    press(page, "Edit " + pool);
+    field("TTL").fill("5");
+    assertThat(field("IPv4 address")).hasCount(0);
+    inspectLayouts(page, "record-pool");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(live(pool).getDefinition().getPooled(0).getTtlSeconds()).isEqualTo(5);
+
+    press(page, "Edit " + pool);
+    field("Replace the routing policy with static values").check();
+    press(page, "Preview");
+    assertThat(dialog()).containsText("Failover ends at " + pool);
+    confirm(page, "Save");
+    assertThat(live(pool).hasDefinition()).isFalse();
+
+    press(page, "Roll back");
+    confirm(page, "Roll back");
+    assertThat(live(pool).hasDefinition()).isTrue();
+
+    String file =
+        """
+        @ 3600 SOA ns1.example. hostmaster 1 3600 600 604800 60
+        @ 3600 NS ns1.example.
+        @ 3600 NS ns2.example.
+        policy-new 60 A 192.0.2.9
+        policy-pool 5 A 192.0.2.1
+        """;
+    press(page, "Import");
+    field("Text of the zone file").fill(file);
+    press(page, "Preview");
+    assertThat(dialog()).containsText("Failover ends at 1 name");
+    press(page, "Back");
+    assertThat(field("Text of the zone file")).hasValue(file);
+    field("Text of the zone file").fill(file + "policy-pool 5 A 192.0.2.2");
+    press(page, "Preview");
+    confirm(page, "Import");
+    assertThat(rows()).hasCount(3);
+    assertThat(live(pool).hasDefinition()).isTrue();
+  }
+
+  @Test
+  void textInValuesAndReasonsStaysText() {
+    String text = HOSTILE + "; \"quoted\" " + "k".repeat(300);
+    openWork("hostile");
+    press(page, "Add a record set");
+    field("Name").fill("hostile");
+    field("Type").selectOption("TXT");
+    field("Text").fill(text);
+    page.keyboard().press("Enter");
+    assertThat(dialog()).containsText(HOSTILE);
+    confirmByKeyboard(HOSTILE);
+    assertThat(rows()).containsText(HOSTILE);
+    inspectLayouts(page, "record-long");
+
+    press(page, "Edit hostile");
+    assertThat(field("Text")).hasValue(text);
+    data.put("hostile." + WORK, "TXT", "\"<b>faster</b>\"");
+    press(page, "Preview");
+    assertThat(dialog().getByLabel("Live now")).containsText("<b>faster</b>");
+    assertThat(page.locator("main img, main b")).hasCount(0);
+    press(page, "Cancel");
+
+    rows().getByRole(AriaRole.LINK).click();
+    assertThat(region(page, "Edits").locator("[data-label=reason]").last()).hasText(HOSTILE);
+    assertThat(page.locator("main img, main b")).hasCount(0);
+  }
+
+  @Test
+  void importsAZoneFileAfterShowingItsErrorsByLineAndExportsIt() throws IOException {
+    String file =
+        """
+        $ORIGIN moved.example.
+        $TTL 300
+        @ SOA ns1.example. hostmaster 2027 3600 600 604800 60
+        @ NS ns1.example.
+        www A 192.0.2.300
+        mail MX ten mail
+        """;
+    open(ada, "zones");
+    press(page, "Import a zone file");
+    field("Load a file")
+        .setInputFiles(
+            new FilePayload(
+                "moved.zone",
+                "text/plain",
+                ("\uFEFF" + file.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_8)));
+    assertThat(field("Text of the zone file")).hasValue(file);
+    press(page, "Preview");
+    assertThat(dialog().locator("[data-label=line]")).hasText(new String[] {"5", "6"});
+    assertThat(dialog()).containsText("'192.0.2.300' is not an IPv4 address");
+    inspectLayouts(page, "import-errors");
+
+    press(page, "Go to line 5");
+    page.keyboard().insertText("www A 192.0.2.30");
+    press(page, "Go to line 6");
+    page.keyboard().insertText("@ MX 10 www");
+    press(page, "Preview");
+    assertThat(dialog()).containsText("This creates the zone with 2 names");
+    confirm(page, "Import");
+    page.locator(".notice a").click();
+    assertThat(rows()).hasCount(3);
+
+    Download download = page.waitForDownload(() -> press(page, "Export"));
+    assertThat(download.suggestedFilename()).isEqualTo("moved.example.zone");
+    String exported = Files.readString(download.path());
+    assertThat(exported).contains("2027 ; serial", "www 300 IN A 192.0.2.30");
+
+    press(page, "Import");
+    field("Text of the zone file").fill(exported.replace("A 192.0.2.30", "TXT gone"));
+    press(page, "Preview");
+    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("never-empty");
+    submit(page, "Grant the override");
+    assertThat(dialog().locator(".removed")).hasText("− A 300 192.0.2.30");
+    inspectLayouts(page, "import-preview");
+    confirm(page, "Import");
+    assertThat(row("gone")).hasCount(1);
+    press(page, "Roll back");
+    confirm(page, "Roll back");
+    assertThat(records("www.moved.example.")).containsExactly("A 300 192.0.2.30");
+  }
+
+  @Test
+  void theListOfZonesLeadsToRecordsWithTheirOwnersAndHealth() {
+    data.reportBackends();
+    open(ada, "zones");
+    page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(SHOWN)).click();
+
+    assertThat(row("www.eu.example.")).containsText("plan files");
+    assertThat(row("shop.eu.example.")).containsText("manual change");
+    assertThat(row("_sip")).containsText("direct writes");
+    assertThat(row("pool.eu.example.")).containsText("degraded");
+    assertThat(row("pool.eu.example.")).containsText("192.0.2.3 down");
+    assertThat(page.locator(".facts summary")).containsText("source dns at bbbbbbbb on main");
+    page.screenshot(new Page.ScreenshotOptions().setPath(SCREENSHOTS.resolve("console-zone.png")));
+
+    page.locator(".facts summary").click();
+    assertThat(region(page, "SOA")).containsText("hostmaster.eu.example.");
+    assertThat(region(page, "Guards")).containsText("never-empty");
+    assertThat(region(page, "DNSSEC")).containsText("unsigned");
+    assertThat(region(page, "Secondaries")).containsText("lists no secondary");
+    inspectLayouts(page, "zone");
+
+    page.getByLabel("Record type").selectOption("MX");
+    assertThat(rows()).hasText(new Pattern[] {Pattern.compile("10 mail.eu.example.")});
+    press(page, "Clear");
+    page.getByLabel("Value contains").fill("SPF1");
+    assertThat(rows()).hasText(new Pattern[] {Pattern.compile("v=spf1")});
+
+    page.navigate(node.console() + "#/zone/" + WORK);
+    assertThat(region(page, "Records")).containsText(WORK);
+    page.locator(".facts summary").click();
+    assertThat(region(page, "Secondaries")).containsText("127.0.0.1:9");
+  }
+
+  @Test
+  void searchesByValueInPagesWhoseAddressesCanBeShared() {
+    List<String> names = IntStream.range(100, 160).mapToObj(i -> "h" + i + "." + WORK).toList();
+    data.enact("hosts", data.planAll("hosts", "203.0.113.7", names));
+    open(rita, "endpoint");
+
+    page.getByLabel("Points to").fill("203.0.113");
+    assertThat(page.getByLabel("Points to")).hasAttribute("aria-invalid", "true");
+    page.getByLabel("Points to").fill("203.0.113.0/24");
+    assertThat(rows().first()).containsText("h100.");
+    assertThat(rows()).hasCount(50);
+    press(page, "Next page");
+    assertThat(rows()).hasCount(10);
+    assertThat(button("Next page")).isDisabled();
+    inspectLayouts(page, "names");
+    press(page, "Previous page");
+    assertThat(rows()).hasCount(50);
+    press(page, "Next page");
+    assertThat(rows()).hasCount(10);
+
+    page.reload();
+    assertThat(rows().first()).containsText("h150.");
+    assertThat(page.getByLabel("Points to")).hasValue("203.0.113.0/24");
+
+    page.getByLabel("Points to").fill("192.0.2.3");
+    assertThat(row("pool.eu.example.")).containsText("192.0.2.3 is in pool main");
+    assertThat(row("intranet.eu.example.")).containsText("192.0.2.3 (rule 1");
+  }
+
+  @Test
+  void aReaderSeesNoEditingControlsAndTheNodeRefusesItsWrites() {
+    open(rita, "zone/" + SHOWN);
+    assertThat(row("shop.eu.example.")).containsText("manual change");
+    assertThat(page.locator("main button")).hasText(new String[] {"Export", "Search"});
+
+    int status =
+        page.request()
+            .post(
+                node.console() + "/api/holdfast.v1.RecordSetService/PutRecordSets",
+                RequestOptions.create()
+                    .setHeader("Holdfast-Console", "1")
+                    .setData(
+                        """
+                        {"recordSets": [{"name": "www.eu.example.", "type": "A", "values": ["192.0.2.66"]}]}\
+                        """))
+            .status();
+    assertThat(status).isEqualTo(403);
+    assertThat(records("www.eu.example.")).containsExactly("A 60 192.0.2.80");
+
+    page.keyboard().press("7");
+    assertThat(page.locator("h1")).hasText("Zones");
+    assertThat(page.locator("tbody")).containsText(SHOWN);
+    assertThat(page.locator("main button")).hasCount(0);
+  }
+
+  @Test
+  void anOperatorOfASubtreeWorksThereAndNowhereElse() {
+    data.put("app.team." + WORK, "192.0.2.1");
+    open(tom, "zone/" + WORK);
+    assertThat(rows()).hasText(new Pattern[] {Pattern.compile("app.team.work.example.")});
+    assertThat(page.getByRole(AriaRole.ALERT)).hasCount(0);
+    assertThat(button("Import")).hasCount(0);
+
+    press(page, "Add a record set");
+    field("Name").fill("other");
+    field("IPv4 address").fill("192.0.2.2");
+    press(page, "Preview");
+    assertThat(field("Name")).hasAccessibleDescription(Pattern.compile("lack the role operator"));
+    field("Name").fill("db.team");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(rows()).hasCount(2);
+  }
+}

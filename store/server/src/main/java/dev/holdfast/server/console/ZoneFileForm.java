@@ -1,0 +1,136 @@
+package dev.holdfast.server.console;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.zonefile.FileSignatures;
+import dev.holdfast.dns.zonefile.InvalidZoneFileException;
+import dev.holdfast.dns.zonefile.Problem;
+import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.dns.zonefile.ZoneFileReader;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.SoaMessages;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.ImportZoneRequest;
+import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.PreviewPlanRequest;
+import dev.holdfast.v1.PreviewedImport;
+import dev.holdfast.zone.Zone;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The form that imports a zone file. It reads the file as `holdfast zone import` does, and has the
+/// node try the import on a copy of the store.
+///
+/// The page sends the import as one request, which limits the size of the file. The command has no
+/// such limit, because it stages a plan in chunks.
+final class ZoneFileForm {
+
+  /// Leaves room for the header of the request.
+  private static final int MAX_BYTES = Limits.REQUEST_OCTETS - (16 << 10);
+
+  private static final String TOO_LARGE =
+      "the zone does not fit into one request of 1 MiB; import it with 'holdfast zone import FILE'";
+
+  private final ApiBridge api;
+
+  ZoneFileForm(ApiBridge api) {
+    this.api = api;
+  }
+
+  /// Returns the request of the API with what it would change, or the problems of the form. Only
+  /// one file is read at a time, because its records take many times its size in the node's heap.
+  ///
+  /// @throws io.grpc.StatusRuntimeException with the refusals, if the store would refuse the import
+  synchronized Map<String, ?> read(FormInput input, Forms.Caller caller) throws IOException {
+    caller.require(Role.OPERATOR, new Area.Nowhere());
+    String typed = input.text("zone").strip();
+    Optional<DomainName> origin =
+        typed.isEmpty() ? Optional.empty() : input.read("zone", () -> DomainName.of(typed));
+    byte[] octets = octets(input);
+    if (input.hasProblems()) {
+      return input.problems();
+    }
+    try {
+      return previewed(
+          ZoneFileReader.readUpload(new ByteArrayInputStream(octets), "file", origin, MAX_BYTES),
+          input,
+          caller);
+    } catch (InvalidZoneFileException invalid) {
+      return Map.of("errors", lines(invalid.problems()), "errorCount", invalid.total());
+    }
+  }
+
+  /// The page sends the bytes of the file in Base64, so that the reader finds its encoding.
+  private static byte[] octets(FormInput input) {
+    byte[] octets;
+    try {
+      octets = Base64.getDecoder().decode(input.text("file"));
+    } catch (IllegalArgumentException _) {
+      throw Field.of("file").invalid("is not Base64");
+    }
+    if (octets.length == 0) {
+      input.reject("file", "choose a zone file that is not empty, or paste its text");
+    } else if (octets.length > MAX_BYTES) {
+      input.reject("file", TOO_LARGE);
+    }
+    return octets;
+  }
+
+  private Map<String, ?> previewed(ZoneFile read, FormInput input, Forms.Caller caller)
+      throws IOException {
+    caller.require(Role.OPERATOR, Area.zone(read.apex()));
+    boolean nodesSign = caller.state().zones().find(read.apex()).flatMap(Zone::signing).isPresent();
+    ZoneFile file = nodesSign ? read.unsigned() : read;
+    FileSignatures.problemForNode(file)
+        .ifPresent(problem -> input.reject("file", "resolvers would reject the zone: " + problem));
+    ImportDifference difference = new ImportDifference(file, caller.state().zones());
+    ImportZoneRequest bare =
+        ImportZoneRequest.newBuilder()
+            .setZone(file.apex().toString())
+            .setSoa(SoaMessages.message(file.soa()))
+            .setSerial((int) file.serial())
+            .addAllOverrideIds(
+                Field.of("overrideIds").each(input.texts("overrideIds"), ZoneFileForm::id))
+            .build();
+    ImportZoneRequest request = bare.toBuilder().addAllEndpoints(difference.endpoints()).build();
+    // The HTTP port takes JSON of twice the size of a request.
+    if (request.getSerializedSize() > MAX_BYTES
+        || ApiJson.print(request).length() > 2 * MAX_BYTES) {
+      input.reject("file", TOO_LARGE);
+    }
+    if (input.hasProblems()) {
+      return input.problems();
+    }
+    if (difference.isAny()) {
+      var _ =
+          api.ask(
+              PlanServiceGrpc.getPreviewPlanMethod(),
+              PreviewPlanRequest.newBuilder()
+                  .addAllEndpoints(request.getEndpointsList())
+                  .setZoneImport(PreviewedImport.newBuilder().setRequest(bare))
+                  .build(),
+              caller.shown());
+    }
+    return Map.of(
+        "request", request, "warnings", lines(read.remarks()), "difference", difference.json());
+  }
+
+  private static long id(Field field, String text) {
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException _) {
+      throw field.invalid("is not the id of an override");
+    }
+  }
+
+  private static List<?> lines(List<Problem> problems) {
+    return problems.stream()
+        .map(problem -> Map.of("line", problem.position().line(), "text", problem.reason()))
+        .toList();
+  }
+}
