@@ -12,7 +12,6 @@ public enum Role {
   NODE("Nodes"),
   CALLER("Callers");
 
-  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
   private final List<String> sets;
 
   Role(String... sets) {
