@@ -107,11 +107,19 @@ final class TakenAction {
   private Way inConjunction(Formula conjunction, Way way) {
     Way inNext = way.at(Position.IN_NEXT);
     return first(
-            conjunction.operands().stream()
+            conjuncts(conjunction)
                 .filter(it -> it.level() == 2 && (way.position() == Position.IN_NEXT || isNext(it)))
                 .map(
                     it -> search(it, inNext).filter(found -> found.position() != Position.IN_NEXT)))
         .orElse(way);
+  }
+
+  /// The parser nests `a /\ b /\ c` as `(a /\ b) /\ c`.
+  private static Stream<Formula> conjuncts(Formula formula) {
+    return formula.operator() == ToolGlobals.OPCODE_cl
+            || formula.operator() == ToolGlobals.OPCODE_land
+        ? formula.operands().stream().flatMap(TakenAction::conjuncts)
+        : Stream.of(formula);
   }
 
   private static boolean isNext(Formula formula) {
