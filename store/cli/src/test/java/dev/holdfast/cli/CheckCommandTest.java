@@ -133,10 +133,11 @@ class CheckCommandTest {
 
   @Test
   void checksTheUsersOwnBounds() {
-    Cli run = Cli.run("check", "Holdfast", "--set", "MaxPlan=0", "--set", "Addresses={a, b, c}");
+    Cli run =
+        Cli.run("check", "AnyCaller", "--set", "MaxGeneration=0", "--set", "Endpoints={a, b, c}");
 
     assertThat(run.exitCode()).as("%s", run).isZero();
-    assertThat(run.out()).contains("Holdfast holds", "never takes these actions", "OpenPlan");
+    assertThat(run.out()).contains("AnyCaller holds", "never takes these actions", "OpenPlan");
   }
 
   @Test
