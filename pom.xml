@@ -285,6 +285,13 @@
         <groupId>tools.aqua</groupId>
         <artifactId>z3-turnkey</artifactId>
         <version>${z3.version}</version>
+        <exclusions>
+          <!-- Its older version of these annotations would replace the product's, but only in a build with the additions. -->
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <!-- For deterministic ECDSA (RFC 6979), which the JDK lacks. -->
