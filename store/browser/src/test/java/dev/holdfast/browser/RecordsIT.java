@@ -439,7 +439,7 @@ class RecordsIT {
     field("Text of the zone file").fill(file);
     press(page, "Preview");
     assertThat(dialog()).containsText("Failover ends at 1 name");
-    press(page, "Back");
+    dialog().getByText("Back", new Locator.GetByTextOptions().setExact(true)).click();
     assertThat(field("Text of the zone file")).hasValue(file);
     field("Text of the zone file").fill(file + "policy-pool 5 A 192.0.2.2");
     press(page, "Preview");

@@ -118,7 +118,8 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
       action.preview && div({ class: 'preview', tabindex: 0 }, action.preview),
       div({ onInput: action.revise && revise }, placesProblems ? action.fields(problems || {}) : action.fields),
       (action.run || action.grant) && label({}, 'Reason ', input({
-        name: 'reason', class: 'long', required: true, maxlength: 500, autocomplete: 'off', value: reason, onInput: event => { reason = event.target.value; },
+        name: 'reason', class: 'long', required: true, maxlength: 500, autocomplete: 'off', autofocus: true, value: reason,
+        onInput: event => { reason = event.target.value; },
       })),
       !problems && problem(actionError),
       div({ class: 'actions' },
