@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// Writes the endpoints and overrides that a command changed.
+/// Writes the endpoints, overrides, health states and heads that a command changed.
 final class AfterJson {
 
   private final JsonWriter json;
@@ -62,6 +62,12 @@ final class AfterJson {
               .toList());
     }
     writer.overrides();
+    if (ValuesJson.hasEarlierRules(before) && !writer.changed.isEmpty()) {
+      json.name("earlier_rules").value(true);
+    }
+    ValuesJson.write(json, before, command, step, writer.changed.keySet());
+    HealthJson.write(json, before.verdicts(), step.state().verdicts());
+    HeadsJson.write(json, before, command, step);
     return writer.changed.keySet();
   }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.replica.trace;
 
 import com.google.gson.stream.JsonWriter;
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
@@ -48,6 +49,12 @@ final class StateJson {
       writer.target(target, state.clock());
     }
     json.endArray();
+    if (ValuesJson.hasEarlierRules(state) && !state.zones().all().isEmpty()) {
+      json.name("earlier_rules").value(true);
+    }
+    ValuesJson.write(json, state);
+    HealthJson.write(json, Verdicts.NONE, state.verdicts());
+    HeadsJson.write(json, state);
   }
 
   private void deletedZones(State state) throws IOException {

@@ -27,8 +27,31 @@
 ///   rollbacks have frozen are `by_roll_back` in `start`, and `unfrozen` after a give-back.
 /// - `end` has `reason` (`closed`, `full`, `fell-behind`) and `events`.
 ///
-/// Record sets are not recorded. A content has a `digest` (32 hexadecimal digits) and what guards
-/// count: `addresses`, `name_servers`, `answers`, `record_sets`, and `alias` for a CNAME's target.
+/// A content has a `digest` (32 hexadecimal digits) and what guards count: `addresses`,
+/// `name_servers`, `answers`, `record_sets`, and `alias` for a CNAME's target.
+///
+/// # Values, health states and commits
+///
+/// `start` has the members `values`, `health` and `heads` for the whole state, and `after` has
+/// `values`, `health` and `commit` for what the command changed. Traces of release 0.4.0 and
+/// earlier lack them. `earlier_rules` marks names that were written in a format before 8.
+///
+/// - Each of `values` has `name`, `fence`, `desired` (a digest for each type), `answer` (for A,
+///   AAAA and CNAME, the values and weights of each variant), and `pooled` (all values of its
+///   routing policies). In `start`, `earlier` has the digests that a rollback could restore.
+/// - In `after`, `by` is `plan`, `write`, `undo` or `refresh`. `asked` has the requested digests,
+///   with the empty text for a deletion, and `may_stay` the types that a plan need not change.
+///   `may_empty` lists the permissions of a name that has lost its last address. The flags are
+///   `manual` (a person's plan), `restores` and `earlier_planner`.
+/// - `routing` has, by type, either pools (`on_failure`, `min_healthy`, `default`, `variants`) with
+///   the `facts` of their values, or an `alias` with its `targets` before and after the command.
+///   Beside it are the guards `min_addresses` and `limits_removals`, and `held_by` if a freeze or
+///   another guard has refused a refresh.
+/// - Each of `health` has a `check`, and its `ballots` with `down` and `votes`.
+/// - `commit` has `source`, `key`, `time` or `number`, `ancestors`, and the `zones` whose head it
+///   has become. A zone has the `ancestry` from the client's clone, and says whether the head is
+///   the `first`, the commit is `on_branch`, an operator has `accepted` it, or the former head was
+///   `left_by_all` planners.
 ///
 /// # Format of the consensus
 ///
