@@ -1,6 +1,9 @@
 package dev.holdfast.chaos.history;
 
+import dev.holdfast.v1.RecordSet;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// An endpoint as a client received it.
 ///
@@ -9,6 +12,13 @@ import java.util.SortedMap;
 /// @param sets by type, the TTL and the sorted values; empty if the endpoint is retired
 public record Endpoint(
     String name, long generation, long revision, SortedMap<String, String> sets) {
+
+  /// Record sets of the API in the form of a history.
+  public static SortedMap<String, String> sets(List<RecordSet> sets) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    sets.forEach(set -> texts.put(set.getType(), Messages.set(set)));
+    return texts;
+  }
 
   @Override
   public String toString() {

@@ -56,12 +56,6 @@ final class Messages {
     return "%d %s".formatted(set.getTtlSeconds(), String.join(" ", values.sorted().toList()));
   }
 
-  private static SortedMap<String, String> sets(List<RecordSet> sets) {
-    SortedMap<String, String> texts = new TreeMap<>();
-    sets.forEach(set -> texts.put(set.getType(), set(set)));
-    return texts;
-  }
-
   static boolean isChange(Message request) {
     FieldDescriptor header = request.getDescriptorForType().findFieldByName(HEADER);
     return header != null && request.getField(header) instanceof RequestHeader;
@@ -73,8 +67,15 @@ final class Messages {
   }
 
   static String requestId(Message request) {
-    FieldDescriptor header = request.getDescriptorForType().findFieldByName(HEADER);
-    return ((RequestHeader) request.getField(header)).getRequestId();
+    return header(request).getRequestId();
+  }
+
+  static SentChange sent(String session, Message request) {
+    return new SentChange(session, call(request), requestId(request), header(request).getReason());
+  }
+
+  private static RequestHeader header(Message request) {
+    return (RequestHeader) request.getField(request.getDescriptorForType().findFieldByName(HEADER));
   }
 
   static Outcome acknowledged(Message response) {
@@ -183,7 +184,10 @@ final class Messages {
 
   private static Endpoint endpoint(LiveEndpoint live) {
     return new Endpoint(
-        live.getName(), live.getGeneration(), live.getRevision(), sets(live.getRecordSetsList()));
+        live.getName(),
+        live.getGeneration(),
+        live.getRevision(),
+        Endpoint.sets(live.getRecordSetsList()));
   }
 
   static StagedChunk staged(String session, StageRecordSetsRequest chunk) {
@@ -194,7 +198,10 @@ final class Messages {
         chunk.getEndpointsList().stream()
             .map(it ->
                 new Endpoint(
-                    name(it.getName()), chunk.getGeneration(), 0, sets(it.getRecordSetsList())))
+                    name(it.getName()),
+                    chunk.getGeneration(),
+                    0,
+                    Endpoint.sets(it.getRecordSetsList())))
             .toList());
   }
 

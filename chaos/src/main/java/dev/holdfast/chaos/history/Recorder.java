@@ -81,6 +81,9 @@ public final class Recorder implements ClientInterceptor {
     synchronized void sent(Message message) {
       request = Optional.of(message);
       invoked = stopwatch.elapsed();
+      if (Messages.isChange(message)) {
+        history.add(Messages.sent(session, message));
+      }
       switch (message) {
         case WatchRecordSetsRequest watch -> {
           stream = streams.incrementAndGet();

@@ -101,7 +101,8 @@ final class ClusterRun {
   /// @param quorum how a quorum converged, and `all` how all nodes did
   /// @param stopped the nodes' states after all clients had stopped, and `restarted` after a
   ///   restart
-  /// @param additions the check of the commits, and those of the optional parts of the run
+  /// @param additions the checks of the commits and the audit log, and those of the optional parts
+  ///   of the run
   record Recorded(
       History history,
       CommittedLog log,
@@ -268,6 +269,7 @@ final class ClusterRun {
       CommittedLog log = log(cluster, archive);
       cluster.startAll();
       States.Held restarted = states.await();
+      additions.add(AuditCheck.of(cluster, history));
       cluster.stopAll();
       return new Recorded(
           history,

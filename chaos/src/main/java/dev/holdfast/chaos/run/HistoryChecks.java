@@ -55,8 +55,7 @@ final class HistoryChecks {
   }
 
   /// @param compared the counts that show that the judge had something to judge
-  private static Check check(
-      String name, String words, JudgeResult judgeResult, List<String> compared) {
+  static Check check(String name, String words, JudgeResult judgeResult, List<String> compared) {
     List<String> against = new ArrayList<>();
     compared.stream()
         .filter(count -> judgeResult.count(count) == 0)

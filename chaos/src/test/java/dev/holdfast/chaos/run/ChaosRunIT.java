@@ -74,6 +74,7 @@ class ChaosRunIT {
             "DNS answers",
             "commits",
             "DNSSEC",
+            "audit log",
             "equal states",
             "convergence",
             "traces",

@@ -68,7 +68,10 @@ final class Writer implements ClientLoop.Step {
     number++;
     PutRecordSetsRequest.Builder put =
         PutRecordSetsRequest.newBuilder()
-            .setHeader(RequestHeader.newBuilder().setRequestId("%s-%d".formatted(name, number)))
+            .setHeader(
+                RequestHeader.newBuilder()
+                    .setRequestId("%s-%d".formatted(name, number))
+                    .setReason("put number " + number))
             .addRecordSets(Zone.addresses(number, Family.A).setName(at));
     if (random.nextInt(3) == 0) {
       put.addRecordSets(Zone.addresses(number, Family.AAAA).setName(at));
