@@ -71,14 +71,14 @@ Borrowable(definition, client) ==
 (* The answer while everything is healthy.                                 *)
 Whole(definition) == [client \in Clients |-> Pools(definition, client)[1]]
 
-With(facts, health)      == {a \in Addresses : facts.health[a] = health}
-Drained(facts, strength) == {a \in Addresses : facts.drain[a] >= strength}
+With(facts, health)      == {a \in DOMAIN facts.health : facts.health[a] = health}
+Drained(facts, strength) == {a \in DOMAIN facts.health : facts.drain[a] >= strength}
 
 (* The addresses that have no health state, or only an old one.            *)
 Unchecked(facts) == With(facts, "unchecked") \cup facts.old
 
 (* The addresses that clients should not get.                              *)
-Out(facts) == {a \in Addresses : facts.health[a] = "down" \/ facts.drain[a] # NoDrain}
+Out(facts) == {a \in DOMAIN facts.health : facts.health[a] = "down" \/ facts.drain[a] # NoDrain}
 
 (* `a | b | c` is the first of these sets that is not empty.               *)
 a | b == IF a # {} THEN a ELSE b
@@ -102,6 +102,10 @@ Step(step, addresses) == [step |-> step, addresses |-> If(IsTaken(step), address
 (* TLC evaluate a only once.                                               *)
 a ++ b == CHOOSE choice \in {IF first.addresses # {} THEN first ELSE b : first \in {a}} : TRUE
 
+(* Whether the `healthy` members of a pool are enough among the `counted`  *)
+(* ones.  The check of traces puts min_healthy and real weights here.      *)
+IsEnough(definition, pool, healthy, counted) == 2 * Cardinality(healthy) >= Cardinality(counted)
+
 (* The choice for one client, without the `drained` addresses.  A pool has *)
 (* enough healthy members if half of them work, counted with or without    *)
 (* the drained ones.  Its `unknown` members count as dead for a client     *)
@@ -114,10 +118,11 @@ Steps(definition, client, working, unknown, drained, previous) ==
 
         Healthy(pool)   == (pool \cap working) \ drained
         Open(pool)      == IF DrainIsNoFailure THEN pool \ drained ELSE pool
-        HalfWorks(pool) == \/ 2 * Cardinality(pool \cap working) >= Cardinality(pool)
-                           \/ 2 * Cardinality(Healthy(pool)) >= Cardinality(pool \ drained)
-        IfEnough(pool)  == If(\/ HalfWorks(pool)
-                              \/ HalfWorks(pool \ unknown) /\ (FirstVerdictsWait => Healthy(last \ pool) = {}),
+        HasEnough(pool, counted) ==
+            \/ IsEnough(definition, pool, counted \cap working, counted)
+            \/ IsEnough(definition, pool, Healthy(counted), counted \ drained)
+        IfEnough(pool)  == If(\/ HasEnough(pool, pool)
+                              \/ HasEnough(pool, pool \ unknown) /\ (FirstVerdictsWait => Healthy(last \ pool) = {}),
                               Healthy(pool))
 
         takesFew    == policy \in {"keep-last", "fail-closed"}

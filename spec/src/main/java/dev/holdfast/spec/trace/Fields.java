@@ -8,8 +8,11 @@ import dev.holdfast.spec.CheckException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// A JSON object of a trace. Missing members and members of the wrong type are reported with their
@@ -100,6 +103,37 @@ public record Fields(int line, String path, JsonObject object) {
             element instanceof JsonObject found
                 ? Optional.of(new Fields(line, name, found))
                 : Optional.empty());
+  }
+
+  /// The list of objects, which may be absent.
+  List<Fields> listOrNone(String name) {
+    return has(name) ? list(name) : List.of();
+  }
+
+  /// The members of an object that has only objects, and may be absent.
+  Map<String, Fields> members(String name) {
+    Map<String, Fields> members = new LinkedHashMap<>();
+    if (has(name)) {
+      Fields all = fields(name);
+      all.names().forEach(member -> members.put(member, all.fields(member)));
+    }
+    return members;
+  }
+
+  Set<String> names() {
+    return object.keySet();
+  }
+
+  /// The members of this object, which has only numbers.
+  Map<String, Long> numbers() {
+    Map<String, Long> numbers = new LinkedHashMap<>();
+    names().forEach(name -> numbers.put(name, number(name)));
+    return numbers;
+  }
+
+  /// The list of texts, which may be absent.
+  List<String> textsOrNone(String name) {
+    return has(name) ? texts(name) : List.of();
   }
 
   public List<String> texts(String name) {

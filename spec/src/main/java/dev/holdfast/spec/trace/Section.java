@@ -9,4 +9,9 @@ record Section(Fields start, List<Fields> events, String ending) {
   Section {
     events = List.copyOf(events);
   }
+
+  /// The part before the event with this number.
+  Section before(int event) {
+    return new Section(start, events.subList(0, Math.max(0, event - 1)), ending);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.spec.trace;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,9 @@ import java.util.TreeMap;
 /// The result for one section.
 ///
 /// @param events their number
-/// @param explained by action, how many events the specification explains in full
-/// @param beyond by reason, how many events go beyond it
+/// @param explained by action, how many events the specification has judged
+/// @param followed the events that were taken from the record, by their line in the file
+/// @param hasValues whether `Holdfast.tla` could judge its commits, health states and answers
 /// @param endpoints their number
 /// @param classes how many groups of equivalent endpoints there are
 /// @param unexplained the first event that the specification does not permit
@@ -19,45 +21,71 @@ public record SectionReport(
     long index,
     int events,
     Map<String, Integer> explained,
-    Map<String, Integer> beyond,
+    Map<Integer, Followed> followed,
+    boolean hasValues,
     int endpoints,
     int classes,
     String ending,
     Optional<UnexplainedEvent> unexplained) {
 
+  /// @param why it is beyond the specification
+  public record Followed(String why, boolean mayChangeAnswer) {}
+
+  /// An event is judged if `Trace.tla` explains it in full, or if all that it does to names, heads
+  /// and health states are steps of `Holdfast.tla`.
   static SectionReport of(
-      Section section, Translation.Translated translated, List<String> names, int rows) {
-    Map<Integer, String> ways = new TreeMap<>();
-    for (Row row : translated.rows().subList(0, rows)) {
-      row.beyond().ifPresent(why -> ways.putIfAbsent(row.event(), why));
+      Section section,
+      Translation.Translated translated,
+      List<String> names,
+      List<ModelRuns.Run> runs,
+      Optional<UnexplainedEvent> unexplained) {
+    Map<Integer, String> beyond = new HashMap<>();
+    for (Row row : translated.rows()) {
+      row.beyond().ifPresent(why -> beyond.putIfAbsent(row.event(), why));
     }
-    int reached =
-        rows == translated.rows().size()
-            ? section.events().size()
-            : Math.max(0, translated.rows().get(rows).event() - 1);
-    Map<String, Integer> explained = new TreeMap<>();
-    Map<String, Integer> beyond = new TreeMap<>();
-    for (int number = 1; number <= reached; number++) {
-      if (ways.containsKey(number)) {
-        beyond.merge(ways.get(number), 1, Integer::sum);
-      } else {
-        explained.merge(section.events().get(number - 1).text("action"), 1, Integer::sum);
+    Set<Integer> judged = new HashSet<>();
+    Map<Integer, String> unjudged = new HashMap<>();
+    for (ModelStep step : runs.stream().flatMap(run -> run.steps().stream()).toList()) {
+      if (step instanceof ModelStep.Change change) {
+        RunRows.whyFollowed(change).ifPresent(why -> unjudged.put(step.event(), why));
+      }
+      if (!(step instanceof ModelStep.OpenPlan || step instanceof ModelStep.CleanUp)) {
+        judged.add(step.event());
       }
     }
-    Set<String> distinct = new HashSet<>(names);
+    boolean hasValues = ModelRuns.canJudge(section);
+    int reached =
+        unexplained.map(it -> Math.max(0, it.event() - 1)).orElse(section.events().size());
+    Map<String, Integer> explained = new TreeMap<>();
+    Map<Integer, Followed> followed = new TreeMap<>();
+    for (Fields record : section.events().subList(0, reached)) {
+      Event event = Event.of(record);
+      int number = event.number();
+      if (beyond.containsKey(number) && unjudged.containsKey(number)) {
+        followed.put(record.line(), new Followed(unjudged.get(number), true));
+      } else if (beyond.containsKey(number) && !judged.contains(number)) {
+        boolean writes = !event.after().list("endpoints").isEmpty();
+        followed.put(record.line(), new Followed(beyond.get(number), writes && !hasValues));
+      } else {
+        explained.merge(event.action(), 1, Integer::sum);
+      }
+    }
     return new SectionReport(
         section.start().number("index"),
         section.events().size(),
         explained,
-        beyond,
+        followed,
+        hasValues,
         names.size(),
-        distinct.size(),
+        new HashSet<>(names).size(),
         section.ending(),
-        Optional.empty());
+        unexplained);
   }
 
-  SectionReport with(UnexplainedEvent event) {
-    return new SectionReport(
-        index, events, explained, beyond, endpoints, classes, ending, Optional.of(event));
+  /// By reason, how many events go beyond the specification.
+  Map<String, Integer> beyond() {
+    Map<String, Integer> beyond = new TreeMap<>();
+    followed.values().forEach(it -> beyond.merge(it.why(), 1, Integer::sum));
+    return beyond;
   }
 }

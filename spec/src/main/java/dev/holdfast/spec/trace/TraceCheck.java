@@ -7,6 +7,8 @@ import dev.holdfast.spec.TraceRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Checks with TLC whether a trace is a behaviour of the specification.
 public final class TraceCheck {
@@ -43,16 +45,27 @@ public final class TraceCheck {
   private static SectionReport check(Section section, TlcPool pool) throws InterruptedException {
     Translation.Translated translated = Translation.of(section);
     List<String> names = EquivalentEndpoints.names(translated.endpoints(), translated.rows());
-    String data = DataModule.text(translated, names);
+    String recorded = DataModule.text(translated, names);
+    LargeNumbers numbers = new LargeNumbers(recorded);
+    String data = numbers.shrink(recorded);
     int explained = explained(TraceRun.of("Trace", "TraceData", data, 0, pool));
-    SectionReport report = SectionReport.of(section, translated, names, explained);
-    if (explained == translated.rows().size()) {
-      return report;
+    Optional<UnexplainedEvent> ofStore = Optional.empty();
+    if (explained < translated.rows().size()) {
+      List<String> rejected =
+          TraceRun.of("Trace", "TraceData", data, explained + 1, pool).loose().stream()
+              .map(numbers::restore)
+              .toList();
+      Row row = translated.rows().get(explained);
+      ofStore = Optional.of(UnexplainedEvent.of(section, translated, names, row, rejected));
     }
-    TlcReport rejected = TraceRun.of("Trace", "TraceData", data, explained + 1, pool);
-    return report.with(
-        UnexplainedEvent.of(
-            section, translated, names, translated.rows().get(explained), rejected));
+
+    // Holdfast.tla may reject an earlier event.
+    Section before = ofStore.map(it -> section.before(it.event())).orElse(section);
+    List<ModelRuns.Run> runs = ModelRuns.of(before);
+    Optional<UnexplainedEvent> first =
+        Stream.concat(AnswerCheck.rejected(before, runs, pool).stream(), ofStore.stream())
+            .findFirst();
+    return SectionReport.of(section, translated, names, runs, first);
   }
 
   /// The number of explained rows; the initial state is not one.

@@ -1,5 +1,6 @@
 package dev.holdfast.spec.trace;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public record TraceReport(List<SectionReport> sections) {
     return sections.stream().mapToInt(SectionReport::events).sum();
   }
 
-  /// Events explained in full, by action.
+  /// The judged events, by action.
   public Map<String, Integer> explained() {
     return sum(SectionReport::explained);
   }
@@ -55,6 +56,12 @@ public record TraceReport(List<SectionReport> sections) {
                   counted(section.endpoints(), "name"),
                   section.classes(),
                   section.ending()));
+      if (!section.hasValues()) {
+        text.append(
+            String.format(
+                "Its heads, health states and selected answers cannot be judged, because it was"
+                    + " recorded by release 0.4.0 or earlier, or in a format before 8.%n"));
+      }
     }
     text.append(String.format("%nexplained%n"));
     explained().forEach((what, count) -> text.append("%8d %s%n".formatted(count, what)));
@@ -62,13 +69,32 @@ public record TraceReport(List<SectionReport> sections) {
       text.append(String.format("%nbeyond the specification, and followed as recorded%n"));
       beyond().forEach((what, count) -> text.append("%8d %s%n".formatted(count, what)));
     }
-    text.append(
-        unexplained()
-            .map(event -> "%n%s".formatted(event.text()))
-            .orElseGet(() ->
-                "%nThe specification explains all %s.%n"
-                    .formatted(events() == 1 ? "of it, 1 event" : events() + " events")));
+    text.append(System.lineSeparator())
+        .append(unexplained().map(UnexplainedEvent::text).orElseGet(this::conclusion));
     return text.toString();
+  }
+
+  /// The events that were only followed, by their line in the file.
+  public Map<Integer, SectionReport.Followed> followed() {
+    Map<Integer, SectionReport.Followed> followed = new TreeMap<>();
+    sections.forEach(section -> followed.putAll(section.followed()));
+    return followed;
+  }
+
+  /// People quote this line, so it counts only what was judged.
+  private String conclusion() {
+    Collection<SectionReport.Followed> followed = followed().values();
+    if (followed.isEmpty()) {
+      return "The specification explains all %s.%n"
+          .formatted(events() == 1 ? "of it, 1 event" : events() + " events");
+    }
+    long changing = followed.stream().filter(SectionReport.Followed::mayChangeAnswer).count();
+    return "The specification explains %d of %s. The check has only followed the other %d, of which %s.%n"
+        .formatted(
+            events() - followed.size(),
+            counted(events(), "event"),
+            followed.size(),
+            changing == 0 ? "none changes an answer" : changing + " may change an answer");
   }
 
   private static String counted(long count, String noun) {

@@ -16,12 +16,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Makes a [Story] of the commands that a node has recorded. The actors are their callers, and the
-/// state has the names, the plans and the last generation.
+/// state has the names with their answers, the plans, the heads, the health states and the last
+/// generation.
 public final class TraceStory {
 
   private static final Place LAST_GENERATION = new Place("last_generation", "");
+  private static final String ANSWERS = "answers";
 
   private TraceStory() {}
 
@@ -29,6 +32,7 @@ public final class TraceStory {
   public static Story of(Path file, TraceReport report) {
     List<Section> sections = TraceReader.read(file);
     int lastChecked = report.unexplained().map(UnexplainedEvent::line).orElse(Integer.MAX_VALUE);
+    Set<Integer> followed = report.followed().keySet();
     Map<Place, Value> start = state(sections.getFirst().start());
     RunningState state = new RunningState(start);
     List<Step> steps = new ArrayList<>();
@@ -41,10 +45,12 @@ public final class TraceStory {
                 "NewSection",
                 Map.of(),
                 "The recording begins again, with the whole state.",
-                status(begin, lastChecked),
+                status(begin, lastChecked, followed),
                 state.replace(state(begin))));
       }
-      section.events().forEach(event -> steps.add(step(event, status(event, lastChecked), state)));
+      section
+          .events()
+          .forEach(event -> steps.add(step(event, status(event, lastChecked, followed), state)));
     }
     int checked = (int) steps.stream().filter(it -> it.status() != Step.Status.UNCHECKED).count();
     return new Story(
@@ -56,8 +62,11 @@ public final class TraceStory {
         ending(report, checked));
   }
 
-  private static Step.Status status(Fields record, int lastChecked) {
-    return record.line() > lastChecked ? Step.Status.UNCHECKED : Step.Status.JUDGED;
+  private static Step.Status status(Fields record, int lastChecked, Set<Integer> followed) {
+    if (record.line() > lastChecked) {
+      return Step.Status.UNCHECKED;
+    }
+    return followed.contains(record.line()) ? Step.Status.FOLLOWED : Step.Status.JUDGED;
   }
 
   private static Ending ending(TraceReport report, int step) {
@@ -65,14 +74,19 @@ public final class TraceStory {
     return new Ending(
         wrong.isPresent() ? Ending.Kind.BROKEN : Ending.Kind.ACCEPTED,
         step,
-        wrong
-            .map(it ->
-                "The specification does not allow %s in line %d.".formatted(it.action(), it.line()))
-            .orElse("The specification allows this trace."),
+        wrong.map(TraceStory::headline).orElse("The specification allows this trace."),
         "",
         wrong.map(UnexplainedEvent::text).orElseGet(report::text),
-        Set.of(),
+        wrong.map(it -> Set.of(new Place(ANSWERS, it.subject()))).orElse(Set.of()),
         OptionalInt.empty());
+  }
+
+  private static String headline(UnexplainedEvent event) {
+    return event.rules().isEmpty()
+        ? "The specification does not allow %s in line %d.".formatted(event.action(), event.line())
+        : "%s in line %d breaks %s at %s"
+            .formatted(
+                event.action(), event.line(), String.join(" and ", event.rules()), event.subject());
   }
 
   private static Step step(Fields event, Step.Status status, RunningState state) {
@@ -99,6 +113,8 @@ public final class TraceStory {
     state.put(LAST_GENERATION, Value.of(start.object().get("last_generation")));
     start.list("plans").forEach(plan -> putPlan(plan, state));
     start.list("zones").forEach(zone -> zone.list("endpoints").forEach(it -> putName(it, state)));
+    putValues(start, state);
+    start.listOrNone("heads").forEach(head -> putHead(head, head, state));
     return state;
   }
 
@@ -112,12 +128,40 @@ public final class TraceStory {
       after.numbers("cleaned").forEach(plan -> written.put(plan(plan), new Value.Atom("cleaned")));
     }
     after.list("endpoints").forEach(endpoint -> putName(endpoint, written));
+    putValues(after, written);
+    if (after.has("commit")) {
+      Fields commit = after.fields("commit");
+      commit.list("zones").forEach(zone -> putHead(commit, zone, written));
+    }
     if (after.has("forgotten")) {
       after
           .texts("forgotten")
           .forEach(name -> written.put(new Place("names", name), Value.NOTHING));
     }
     return written;
+  }
+
+  /// @param record the start of a section, or the state after an event
+  private static void putValues(Fields record, Map<Place, Value> state) {
+    for (Fields values : record.listOrNone("values")) {
+      state.put(new Place(ANSWERS, values.text("name")), words(RunRows.answered(values).stream()));
+    }
+    for (Fields check : record.listOrNone("health")) {
+      state.put(
+          new Place("health", check.text("check")),
+          words(check.list("ballots").stream().map(it -> it.flag("down") ? "down" : "up")));
+    }
+  }
+
+  private static void putHead(Fields commit, Fields zone, Map<Place, Value> state) {
+    state.put(
+        new Place("heads", "%s in %s".formatted(zone.text("zone"), commit.text("source"))),
+        new Value.Atom(CommitOrder.text(commit)));
+  }
+
+  private static Value words(Stream<String> words) {
+    String text = words.collect(Collectors.joining(", "));
+    return text.isEmpty() ? Value.NOTHING : new Value.Atom(text);
   }
 
   private static Place plan(long generation) {

@@ -1,6 +1,5 @@
 package dev.holdfast.spec.trace;
 
-import dev.holdfast.spec.TlcReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,12 @@ import java.util.regex.Pattern;
 /// @param line of the file
 /// @param event its number in its section; 0 for the start
 /// @param action its name
+/// @param subject the name, head or health check at which `Holdfast.tla` rejects it; empty if
+///   `Trace.tla` does
+/// @param rules those of `Holdfast.tla` and `AnswerTrace.tla` that it breaks
 /// @param text the whole explanation
-public record UnexplainedEvent(int line, int event, String action, String text) {
+public record UnexplainedEvent(
+    int line, int event, String action, String subject, List<String> rules, String text) {
 
   private static final Pattern PRINTED = Pattern.compile("^\"?evaluated (\\w+) (.*?)\"?$");
   private static final Pattern REASON =
@@ -27,9 +30,9 @@ public record UnexplainedEvent(int line, int event, String action, String text) 
       Translation.Translated translated,
       List<String> names,
       Row row,
-      TlcReport report) {
+      List<String> output) {
     Map<String, String> printed = new TreeMap<>();
-    for (String loose : report.loose()) {
+    for (String loose : output) {
       var match = PRINTED.matcher(loose);
       if (match.matches()) {
         printed.put(match.group(1), match.group(2).replace("\\\"", "\""));
@@ -51,6 +54,8 @@ public record UnexplainedEvent(int line, int event, String action, String text) 
         record.line(),
         row.event(),
         action,
+        "",
+        List.of(),
         String.join(System.lineSeparator(), lines) + System.lineSeparator());
   }
 

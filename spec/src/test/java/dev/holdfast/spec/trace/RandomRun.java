@@ -488,7 +488,7 @@ final class RandomRun {
     };
   }
 
-  private static GuardSettings settings(int least) {
+  static GuardSettings settings(int least) {
     GuardSettings none = GuardSettings.NONE;
     return new GuardSettings(
         least == 0 ? OptionalInt.empty() : OptionalInt.of(least),

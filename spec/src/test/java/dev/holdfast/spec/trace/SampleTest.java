@@ -18,6 +18,7 @@ import dev.holdfast.replica.trace.TraceOptions;
 import dev.holdfast.replica.trace.TraceRecorder;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,10 +28,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `TraceData.tla` is a sample: a late plan, as a node records it.
+/// `TraceData.tla` and `AnswerData.tla` are samples: a late plan, as a node records it.
 class SampleTest {
 
-  private static final Path SAMPLE = Path.of("tla", "conformance", "TraceData.tla");
   private static final DomainName ZONE = DomainName.of("eu.example.");
   private static final DomainName API = DomainName.of("api.eu.example.");
 
@@ -51,9 +51,16 @@ class SampleTest {
     String sample =
         DataModule.text(
             translated, EquivalentEndpoints.names(translated.endpoints(), translated.rows()));
-    Path made = Files.writeString(Path.of("target", "TraceData.tla"), sample);
-    assertThat(Files.readString(SAMPLE))
-        .as("%s; if that is as it should be, copy %s there", SAMPLE, made)
+    assertSample("TraceData.tla", sample);
+    assertSample(
+        "AnswerData.tla", AnswerModule.of(ModelRuns.of(TraceReader.read(trace).getFirst())).text());
+  }
+
+  private static void assertSample(String file, String sample) throws IOException {
+    Path kept = Path.of("tla", "conformance", file);
+    Path made = Files.writeString(Path.of("target", file), sample);
+    assertThat(Files.readString(kept))
+        .as("%s; if that is as it should be, copy %s there", kept, made)
         .isEqualTo(sample);
   }
 

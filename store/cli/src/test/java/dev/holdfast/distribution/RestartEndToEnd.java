@@ -86,7 +86,7 @@ class RestartEndToEnd {
     Script.Run explained = terminal.done("check", "--trace-file", trace("node-2").toString());
     assertThat(explained.out())
         .contains("OpenPlan", "StageRecordSets", "SealPlan", "EnactPlan", "ImportZone")
-        .contains("The specification explains all");
+        .containsPattern("The specification explains (all|.*of which none changes an answer)");
     ChangedTrace changed =
         ChangedTrace.of(trace("node-1"), directory.resolve("changed.jsonl"), 20_251_019);
     Script.Run run = terminal.holdfast("check", "--trace-file", changed.file().toString());

@@ -9,6 +9,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Answer;
@@ -24,6 +25,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.wanted.Placeholder;
+import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
@@ -62,13 +64,25 @@ final class ValuesJson {
   /// The digests that a direct write asks for, by name and type.
   private final Map<DomainName, Map<String, String>> written = new HashMap<>();
 
+  /// The types at which a put has only the addresses that the name's pool or ALIAS gives.
+  private final Map<DomainName, List<RecordType>> repeated = new HashMap<>();
+
+  /// For an atomic plan, whether it has gone live at all its names.
+  private final Optional<Boolean> isWhole;
+
   private ValuesJson(JsonWriter json, State before, Command command, Step step) {
     this.json = json;
     this.before = before.at(step.state().clock());
     this.after = step.state();
     this.command = command;
     this.routing = new RoutingJson(json, this.before, after);
+    this.isWhole = plan().filter(it -> it.is(Atomicity.PENDING)).map(this::isLiveEverywhere);
     collectWrites(step.reply().outcome());
+  }
+
+  private boolean isLiveEverywhere(Plan.Sealed plan) {
+    return plan.contents().endpoints().keySet().stream()
+        .allMatch(owner -> after.zones().at(owner).generation() == plan.generation());
   }
 
   /// Whether the format in use selects answers by rules that the specification no longer has.
@@ -129,6 +143,9 @@ final class ValuesJson {
     } else {
       json.name("by").value("refresh");
     }
+    if (isSame) {
+      json.name("unchanged").value(true);
+    }
     if (hasEarlierPlanner(was) || hasEarlierPlanner(is)) {
       json.name("earlier_planner").value(true);
     }
@@ -163,7 +180,9 @@ final class ValuesJson {
         live.definition().pooled().stream()
             .flatMap(set -> set.values().stream().map(it -> Answer.text(set.type(), it)))
             .toList();
-    if (!pooled.isEmpty()) {
+    if (!live.definition().isEmpty()) {
+      CommandJson.texts(
+          json.name("routed"), live.definition().types().stream().map(Object::toString).toList());
       CommandJson.texts(json.name("pooled"), pooled);
     }
   }
@@ -195,6 +214,9 @@ final class ValuesJson {
     }
     if (command.enactedPlan() != 0) {
       json.name("by").value("plan");
+      if (isWhole.isPresent()) {
+        json.name("whole").value(isWhole.get());
+      }
       planned(was);
     } else if (command instanceof Command.RollBack
         || command instanceof Command.AbortRollOut
@@ -209,12 +231,12 @@ final class ValuesJson {
   private void planned(NameState was) throws IOException {
     Map<String, String> asked = deletionOfAll(was);
     List<RecordType> mayStay = new ArrayList<>();
-    Optional<Plan.Sealed> found = plan().filter(it -> it.contents().covers(was.owner()));
-    if (found.isPresent()) {
-      Plan.Sealed plan = found.get();
-      Wanted stated = plan.contents().wanted(was.owner());
+    Optional<DomainName> listed = plan().flatMap(it -> listedIn(it, was.owner()));
+    if (listed.isPresent()) {
+      Plan.Sealed plan = plan().orElseThrow();
+      Wanted stated = plan.contents().wanted(listed.get());
       if (plan.statesDefinitions() && command instanceof Command.EnactPlan) {
-        plan.contents().intent(was.owner()).keptTypes().forEach(it -> asked.remove(it.toString()));
+        plan.contents().intent(listed.get()).keptTypes().forEach(it -> asked.remove(it.toString()));
       } else {
         // Records alone keep a routing policy whose answer they repeat.
         stated = Wanted.of(Placeholder.removedFrom(stated.contents(), was.definition()));
@@ -229,6 +251,21 @@ final class ValuesJson {
       }
     }
     asked(asked, mayStay);
+  }
+
+  /// A plan may list a delegation together with the zone that it lies in.
+  private Optional<DomainName> listedIn(Plan.Sealed plan, DomainName owner) {
+    return Stream.concat(
+            Stream.of(owner),
+            after
+                .zones()
+                .enclosing(owner)
+                .map(Zone::name)
+                .filter(apex -> !apex.equals(owner))
+                .map(owner::in)
+                .stream())
+        .filter(plan.contents()::covers)
+        .findFirst();
   }
 
   /// The types at which a manual change or a rollback may outlast a plan of the files.
@@ -248,7 +285,7 @@ final class ValuesJson {
     boolean retires = command instanceof Command.Retire || command instanceof Command.ReportOrphans;
     Map<String, String> asked =
         retires ? deletionOfAll(was) : written.getOrDefault(was.owner(), Map.of());
-    asked(asked, List.of());
+    asked(asked, repeated.getOrDefault(was.owner(), List.of()));
   }
 
   private void asked(Map<String, String> asked, List<RecordType> mayStay) throws IOException {
@@ -277,11 +314,21 @@ final class ValuesJson {
   private void collect(Command.Put put) {
     DomainName owner = put.endpoint(before);
     RecordType type = put.recordSet().type();
-    RecordSets stated =
-        Placeholder.removedFrom(
-            RecordSets.of(put.recordSet()), before.zones().at(owner).definition());
+    NameState name = before.zones().at(owner);
+    RecordSets stated = Placeholder.removedFrom(RecordSets.of(put.recordSet()), name.definition());
     writtenAt(owner).put(type.toString(), DELETED);
     writtenAt(owner).putAll(digests(Wanted.of(stated)));
+    if (!put.isStatic() && name.definition().has(type) && repeatsAnswer(name, put.recordSet())) {
+      repeated.computeIfAbsent(owner, _ -> new ArrayList<>()).add(type);
+    }
+  }
+
+  private static boolean repeatsAnswer(NameState name, RecordSet put) {
+    return Stream.concat(
+            name.contents().find(put.type()).stream(),
+            name.definition().pooled(put.type()).map(PooledSet::whole).stream())
+        .flatMap(set -> Stream.of(set, set.flattened()))
+        .anyMatch(set -> Set.copyOf(set.allValues()).equals(Set.copyOf(put.allValues())));
   }
 
   private void collect(Command.Deletion deletion) {
@@ -295,7 +342,7 @@ final class ValuesJson {
   }
 
   private Map<String, String> writtenAt(DomainName owner) {
-    return written.computeIfAbsent(owner, _ -> new TreeMap<>());
+    return written.computeIfAbsent(before.zones().at(owner).owner(), _ -> new TreeMap<>());
   }
 
   private static Map<String, String> deletionOfAll(NameState name) {

@@ -37,12 +37,13 @@
 /// earlier lack them. `earlier_rules` marks names that were written in a format before 8.
 ///
 /// - Each of `values` has `name`, `fence`, `desired` (a digest for each type), `answer` (for A,
-///   AAAA and CNAME, the values and weights of each variant), and `pooled` (all values of its
-///   routing policies). In `start`, `earlier` has the digests that a rollback could restore.
+///   AAAA and CNAME, the values and weights of each variant), `routed` (the types with pools or an
+///   ALIAS) and `pooled` (all values of its pools). In `start`, `earlier` has the digests that a
+///   rollback could restore.
 /// - In `after`, `by` is `plan`, `write`, `undo` or `refresh`. `asked` has the requested digests,
-///   with the empty text for a deletion, and `may_stay` the types that a plan need not change.
-///   `may_empty` lists the permissions of a name that has lost its last address. The flags are
-///   `manual` (a person's plan), `restores` and `earlier_planner`.
+///   with the empty text for a deletion, and `may_stay` the types that need not change. `may_empty`
+///   lists the permissions of a name that has lost its last address. The flags are `manual` (a
+///   person's plan), `whole` (an atomic plan), `restores`, `unchanged` and `earlier_planner`.
 /// - `routing` has, by type, either pools (`on_failure`, `min_healthy`, `default`, `variants`) with
 ///   the `facts` of their values, or an `alias` with its `targets` before and after the command.
 ///   Beside it are the guards `min_addresses` and `limits_removals`, and `held_by` if a freeze or
