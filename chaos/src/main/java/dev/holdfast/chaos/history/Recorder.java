@@ -89,7 +89,11 @@ public final class Recorder implements ClientInterceptor {
           stream = streams.incrementAndGet();
           history.add(Messages.opened(session, stream, invoked, watch));
         }
-        case StageRecordSetsRequest chunk -> history.add(Messages.staged(session, chunk));
+        case StageRecordSetsRequest chunk -> {
+          history.add(Messages.staged(session, chunk));
+          // A chunk has no request id and no reason.
+          history.add(new SentChange(session, Messages.call(chunk), "", ""));
+        }
         default -> {}
       }
     }

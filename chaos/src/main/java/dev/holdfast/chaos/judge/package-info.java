@@ -6,6 +6,7 @@
 /// | [dev.holdfast.chaos.judge.order.LinearizabilityJudge] | only the clients' clocks | some order of the operations at each name explains all responses |
 /// | [dev.holdfast.chaos.judge.watch.WatchJudge] | the committed log | watches are ordered, unique, reliable, atomic, resumable, bookmarkable |
 /// | [SessionJudge] | nothing | a session never reads older data than it has seen |
+/// | [dev.holdfast.chaos.judge.audit.AuditJudge] | nothing | the audit log has every change with its principal, reason and records, and marks its gaps |
 /// | [SumJudge] | the committed log | all nodes have the same state at the same index, and it is the one the log gives |
 ///
 /// Their input is a [dev.holdfast.chaos.history.History] and the

@@ -1,21 +1,31 @@
 package dev.holdfast.chaos.run;
 
 import dev.holdfast.chaos.report.Check;
+import dev.holdfast.spec.trace.AnswerCheck;
+import dev.holdfast.spec.trace.AnswerReport;
 import dev.holdfast.spec.trace.TraceCheck;
 import dev.holdfast.spec.trace.TraceReport;
+import dev.holdfast.spec.trace.UnexplainedEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Checks the nodes' traces against the specification. The model checker needs seconds for hundreds
-/// of events, so it checks only the beginning of some sections; a section begins at each start of a
-/// node.
-final class Traces {
+/// Checks the nodes' traces against the specification.
+///
+/// `Holdfast.tla` judges the commits, health states and answers in the longest trace. The model of
+/// the store needs seconds for hundreds of events, so it checks only the beginning of some
+/// sections; a section begins at each start of a node.
+public final class Traces {
+
+  /// More than a run of two minutes records, and little enough for the memory of TLC.
+  private static final int MAX_LINES = 10_000;
 
   private static final int MAX_SECTIONS = 4;
   private static final int MAX_EVENTS = 250;
@@ -28,7 +38,7 @@ final class Traces {
   private Traces() {}
 
   /// @param directory holds a trace of each node
-  static Check check(Path directory) throws IOException, InterruptedException {
+  public static Check check(Path directory) throws IOException, InterruptedException {
     return new Traces().judge(directory);
   }
 
@@ -46,13 +56,40 @@ final class Traces {
     counts.put("looked at", (long) chosen.size());
     if (chosen.isEmpty()) {
       against.add("no node recorded anything");
+    } else {
+      judgeAnswers(directory);
     }
     return Check.of(
         "traces",
-        "The specification explains what nodes recorded of the commands they applied, in the"
-            + " beginnings of some of their runs.",
+        "The model Holdfast explains the commits and answers that a node recorded, and the model of"
+            + " the store explains the beginnings of some runs of the nodes.",
         counts,
         against);
+  }
+
+  private void judgeAnswers(Path directory) throws IOException, InterruptedException {
+    Path longest =
+        Collections.max(traces(directory), Comparator.comparingLong(it -> it.toFile().length()));
+    Path excerpt = directory.resolve("excerpt-of-answers");
+    try (Stream<String> lines = Files.lines(longest)) {
+      Files.write(excerpt, lines.limit(MAX_LINES).toList());
+    }
+    AnswerReport report = AnswerCheck.check(excerpt);
+    for (UnexplainedEvent event : report.rejected()) {
+      against.add("in " + longest.getFileName() + ":");
+      against.addAll(event.text().lines().toList());
+    }
+    require("moves of a head", report.count(AnswerCheck.HEAD_MOVES));
+    require("writes of a name", report.count("EnactPlan", "WriteDirectly"));
+    counts.put("refreshes of a name", report.count("Refresh"));
+  }
+
+  /// Every run has planners with commits, so a check without these steps has judged nothing.
+  private void require(String steps, long count) {
+    counts.put(steps, count);
+    if (count == 0) {
+      against.add("nothing was checked: there are no " + steps);
+    }
   }
 
   private static List<Path> traces(Path directory) throws IOException {
@@ -93,7 +130,7 @@ final class Traces {
   private void explain(TraceReport report) {
     counts.merge("events", (long) report.events(), Long::sum);
     counts.merge(
-        "beyond the specification",
+        "only followed",
         report.beyond().values().stream().mapToLong(Integer::longValue).sum(),
         Long::sum);
     report.unexplained().ifPresent(event -> against.addAll(event.text().lines().toList()));

@@ -27,9 +27,9 @@ import java.util.function.Predicate;
 ///
 /// A client knows the revision at which the store decided its request. So the judge looks for an
 /// entry of that revision with the client's principal, command, reason and result. Any other entry
-/// of a recorded client must belong to a request whose result was lost. Finally the judge plays the
-/// changes of all entries in their order, and compares the records that this gives with those that
-/// clients have put and read.
+/// of a recorded client must belong to a request whose result is unknown. Finally the judge plays
+/// the changes of all entries in their order, and compares the records that this gives with those
+/// that clients have put and read.
 ///
 /// A marked gap excuses what may have happened within its revisions, and nothing else.
 public final class AuditJudge {
@@ -132,11 +132,14 @@ public final class AuditJudge {
   }
 
   private void match(List<SentRequest> requests) {
+    // The nodes, and some helpers of a run, send commands that nobody records.
     Set<String> principals = new HashSet<>();
+    Set<String> commands = new HashSet<>();
     Map<Decision, List<SentRequest>> decided = new LinkedHashMap<>();
     List<SentRequest> undecided = new ArrayList<>();
     for (SentRequest request : requests) {
       request.sent().forEach(it -> principals.add(it.principal()));
+      commands.add(request.command());
       if (request.decided().isPresent()) {
         Decision key = new Decision(request.revision(), request.command(), request.isAccepted());
         // An entry goes first to a request that must have one.
@@ -152,8 +155,8 @@ public final class AuditJudge {
       if (request.isPresent()) {
         compare(request.get(), entry);
       } else if (take(undecided, entry).isPresent()) {
-        result.count("entries of requests whose result was lost");
-      } else if (principals.contains(entry.getCaller())) {
+        result.count("entries of requests without a recorded result");
+      } else if (principals.contains(entry.getCaller()) && commands.contains(entry.getCommand())) {
         result.found(
             GENUINE,
             "node %s has an entry that no request fits".formatted(log.node()),

@@ -29,7 +29,6 @@ record SentRequest(List<SentChange> sent, Optional<Change> decided, boolean mayH
           "ImportZone",
           "DeleteZone",
           "OpenPlan",
-          "StageRecordSets",
           "SealPlan",
           "AbandonPlan",
           "CleanUp");
@@ -68,9 +67,9 @@ record SentRequest(List<SentChange> sent, Optional<Change> decided, boolean mayH
 
   private static boolean isDecided(Change change) {
     return switch (change.outcome()) {
-      case Outcome.Acknowledged it -> it.at().isKnown();
+      case Outcome.Acknowledged it -> it.at().isKnown() || it.repeat();
       case Outcome.Refused it ->
-          it.at().isKnown()
+          (it.at().isKnown() || it.repeat())
               && it.refusals().stream().map(Refusal::rule).noneMatch(OF_REQUEST_IDS::contains);
       case Outcome.Unknown _, Outcome.TurnedAway _ -> false;
     };
