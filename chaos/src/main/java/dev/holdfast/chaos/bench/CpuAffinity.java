@@ -3,6 +3,7 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.process.Program;
 import java.io.IOException;
+import java.util.List;
 
 /// Binds processes to CPUs with `taskset`.
 final class CpuAffinity {
@@ -12,6 +13,9 @@ final class CpuAffinity {
 
   /// The CPU of the client.
   static final int CLIENT = 1;
+
+  /// Starts the program that follows it on the command line on the CPU [#SERVER].
+  static final List<String> ON_SERVER_CPU = List.of("taskset", "-c", Integer.toString(SERVER));
 
   private CpuAffinity() {}
 

@@ -3,8 +3,10 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
+import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.cluster.ProcessStatus;
 import dev.holdfast.chaos.cluster.TemporaryDirectory;
+import dev.holdfast.chaos.etcd.CoreDnsCluster;
 import dev.holdfast.chaos.measure.Rounds;
 import dev.holdfast.chaos.measure.Series;
 import dev.holdfast.chaos.measure.Table;
@@ -12,11 +14,12 @@ import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
 import dev.holdfast.lab.ZoneFileServer;
+import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Compares how fast one thread of a node and of other name servers answers over UDP.
@@ -32,6 +36,9 @@ import java.util.stream.Stream;
 /// All servers hold the same zone and share one CPU, on which only the measured one has work; the
 /// client has the other. Each round measures all servers one after the other, so that other load of
 /// the machine changes the ratios little.
+///
+/// CoreDNS shares that CPU with one etcd server, and the CPU time of both counts. If it takes part,
+/// [Propagation] follows.
 public final class DnsComparison {
 
   private static final int QUERIES = 1 << 17;
@@ -41,12 +48,14 @@ public final class DnsComparison {
   /// gdnsd takes tens of seconds to load the rules of 10 000 names with variants.
   private static final Duration PEER_START = Duration.ofMinutes(5);
 
-  /// The node has a second DNS thread. That thread is idle until there is a second client, because
-  /// the kernel gives all datagrams of one client socket to the same thread.
-  private static final ClusterOptions NODE =
-      ClusterOptions.asDistributed("dns")
-          .withNodes("a")
-          .withSetting("dns: {threads: 2, transfer_to: [127.0.0.0/8]}");
+  /// How many names of each server are compared with the zone before the first round.
+  private static final int CHECKED_NAMES = 100;
+
+  /// No answer expires from the cache of CoreDNS during a run, which is its best case.
+  private static final Duration COREDNS_TTL = Duration.ofHours(1);
+
+  static final String COREDNS = "coredns with etcd";
+  static final String CACHED_COREDNS = "coredns with etcd and cache";
 
   private static final int CLIENTS = 8;
   private static final Executor THREADS =
@@ -72,6 +81,11 @@ public final class DnsComparison {
       Optional<Integer> signedWith,
       boolean variants) {}
 
+  /// A server under test.
+  ///
+  /// @param pids all processes that work for its answers
+  private record Contender(String name, InetSocketAddress address, List<Long> pids) {}
+
   private DnsComparison(Options options, PrintWriter progress) {
     this.options = options;
     this.rounds = new Rounds(progress);
@@ -85,8 +99,13 @@ public final class DnsComparison {
   public static String run(Options options, PrintWriter progress)
       throws IOException, InterruptedException {
     DnsComparison comparison = new DnsComparison(options, progress);
-    comparison.run();
-    return comparison.table.markdown();
+    List<NameServer> peers =
+        options.peers().stream().distinct().filter(comparison::takesPart).toList();
+    comparison.run(peers);
+    return comparison.table.markdown()
+        + (peers.contains(NameServer.COREDNS)
+            ? "\n" + Propagation.run(options, comparison.rounds)
+            : "");
   }
 
   static byte[][] queries(Options options, boolean dnssecOk) {
@@ -104,40 +123,110 @@ public final class DnsComparison {
     return queries;
   }
 
-  private void run() throws IOException, InterruptedException {
+  /// Whether `peer` can be measured. If not, this prints the reason.
+  private boolean takesPart(NameServer peer) {
+    if (peer == NameServer.GDNSD && options.signedWith().isPresent()) {
+      rounds.log("gdnsd has no DNSSEC and is left out");
+    } else if (peer != NameServer.GDNSD && options.variants()) {
+      rounds.log("%s is left out, because the rules are written only for gdnsd", peer);
+    } else if (peer == NameServer.COREDNS && (options.tcp() || options.signedWith().isPresent())) {
+      rounds.log("coredns is left out, because it is compared only for unsigned answers over UDP");
+    } else if (!peer.missingPrograms().isEmpty()) {
+      rounds.log(
+          "%s is left out, because the PATH has no %s",
+          peer, String.join(" and no ", peer.missingPrograms()));
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  private static Cluster startNode(int threads) throws InterruptedException {
+    return Cluster.start(
+        ClusterOptions.asDistributed("dns-" + threads)
+            .withNodes("a")
+            .withSetting("dns: {threads: " + threads + ", transfer_to: [127.0.0.0/8]}"));
+  }
+
+  private void run(List<NameServer> peers) throws IOException, InterruptedException {
     LargeZone plain = LargeZone.generate(options.endpoints(), 1);
     LargeZone zone = options.variants() ? new VariantLoad(options.endpoints()).zone(plain) : plain;
-    Map<NameServer, ZoneFileServer> peers = new LinkedHashMap<>();
-    TemporaryDirectory directory = TemporaryDirectory.create("holdfast-dns-");
-    try (Cluster cluster = Cluster.start(NODE);
+    try (Cluster cluster = startNode(1);
         HoldfastClient client = cluster.client("dns")) {
       LargeZoneSteps steps = new LargeZoneSteps(client);
       steps.importZone(zone, steps.submit(zone));
+      SignedLoad.awaitDns(client);
       SignedLoad signed =
           new SignedLoad(cluster.nodes().getFirst().dnsAddress(), options.endpoints());
-      String text = zoneText(signed, client);
-      for (NameServer peer : options.peers()) {
-        if (peer == NameServer.GDNSD && options.signedWith().isPresent()) {
-          rounds.log("gdnsd has no DNSSEC and is left out");
-        } else if (peer != NameServer.GDNSD && options.variants()) {
-          rounds.log("%s is left out, because the rules are written only for gdnsd", peer);
-        } else if (peer.isInstalled()) {
-          peers.put(peer, start(peer, directory, text));
-        } else {
-          rounds.log("%s is not installed and is left out", peer);
-        }
-      }
-      CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
-      compare(cluster, peers);
+      compareWith(peers, cluster, zone, zoneText(signed, client));
       if (options.signedWith().isPresent()) {
         firstAnswers(cluster, client, signed);
       } else if (!options.tcp() && !options.variants()) {
+        withBothCpus(cluster, steps, zone);
         afterStart(cluster);
-        withBothCpus(cluster, steps);
       }
+    }
+  }
+
+  private void compareWith(List<NameServer> peers, Cluster cluster, LargeZone zone, String text)
+      throws IOException, InterruptedException {
+    List<Contender> contenders = new ArrayList<>();
+    List<Runnable> stops = new ArrayList<>();
+    TemporaryDirectory directory = TemporaryDirectory.create("holdfast-dns-");
+    try {
+      for (NameServer peer : peers) {
+        if (peer == NameServer.COREDNS) {
+          CoreDnsCluster coreDns =
+              CoreDnsCluster.start(1, zone.name(), options.endpoints(), CpuAffinity.ON_SERVER_CPU);
+          stops.add(coreDns::close);
+          contenders.addAll(fill(coreDns, zone));
+        } else {
+          ZoneFileServer server = start(peer, directory, text);
+          stops.add(server::close);
+          contenders.add(
+              new Contender(peer.toString(), server.address(), List.of(server.process().pid())));
+        }
+      }
+      NodeProcess node = cluster.nodes().getFirst();
+      Contender own = new Contender("holdfast", node.dnsAddress(), List.of(node.pid()));
+      if (!options.variants()) {
+        checkAnswers(Stream.concat(contenders.stream(), Stream.of(own)).toList(), zone);
+      }
+      CpuAffinity.bind(node.pid(), Integer.toString(CpuAffinity.SERVER));
+      CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
+      compare(own, contenders);
+      CpuAffinity.bind(ProcessHandle.current().pid(), "0-1");
     } finally {
-      peers.values().forEach(ZoneFileServer::close);
+      stops.forEach(Runnable::run);
       directory.delete();
+    }
+  }
+
+  /// Stores the zone's addresses in etcd, and fills the cache of CoreDNS with all names.
+  private List<Contender> fill(CoreDnsCluster coreDns, LargeZone zone) throws IOException {
+    rounds.log("filling etcd and the cache of coredns");
+    coreDns.put(zone.addresses(RecordType.A, RecordType.AAAA), COREDNS_TTL);
+    CoreDnsCluster.Server uncached = coreDns.uncached().getFirst();
+    CoreDnsCluster.Server cached = coreDns.cached().getFirst();
+    try (AddressProbe probe = new AddressProbe()) {
+      probe.check(cached.address(), zone.addresses(RecordType.A));
+    }
+    long etcd = coreDns.etcdPids().getFirst();
+    return List.of(
+        new Contender(COREDNS, uncached.address(), List.of(uncached.process().pid(), etcd)),
+        new Contender(CACHED_COREDNS, cached.address(), List.of(cached.process().pid(), etcd)));
+  }
+
+  /// The load checks only the header of each response, so this compares some addresses too.
+  private static void checkAnswers(List<Contender> contenders, LargeZone zone) throws IOException {
+    Map<String, List<String>> sample =
+        zone.addresses(RecordType.A).entrySet().stream()
+            .limit(CHECKED_NAMES)
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    try (AddressProbe probe = new AddressProbe()) {
+      for (Contender contender : contenders) {
+        probe.check(contender.address(), sample);
+      }
     }
   }
 
@@ -160,7 +249,6 @@ public final class DnsComparison {
   private void firstAnswers(Cluster cluster, HoldfastClient client, SignedLoad signed)
       throws IOException, InterruptedException {
     rounds.log("measuring first answers");
-    CpuAffinity.bind(ProcessHandle.current().pid(), "0-1");
     Series withOne = new Series();
     Series withTwo = new Series();
     long node = cluster.nodes().getFirst().pid();
@@ -206,11 +294,8 @@ public final class DnsComparison {
     return server;
   }
 
-  private void compare(Cluster cluster, Map<NameServer, ZoneFileServer> peers)
-      throws InterruptedException {
-    long node = cluster.nodes().getFirst().pid();
-    InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
-    CpuAffinity.bind(node, Integer.toString(CpuAffinity.SERVER));
+  private void compare(Contender own, List<Contender> peers) throws InterruptedException {
+    InetSocketAddress address = own.address();
     rounds.log("warming up");
     load(address, options.warmUp());
     Series unsigned = new Series();
@@ -218,9 +303,8 @@ public final class DnsComparison {
         "round",
         options.rounds(),
         _ -> {
-          peers.forEach((peer, server) ->
-              measure(peer.toString(), server.process().pid(), server.address(), table.of(peer)));
-          measure("holdfast", node, address, table.own());
+          peers.forEach(peer -> measure(peer, table.of(peer.name())));
+          measure(own, table.own());
           if (options.signedWith().isPresent()) {
             byte[][] plain = queries(options, false);
             unsigned.add(QueryLoad.run(address, plain, IN_FLIGHT, options.measured()).perSecond());
@@ -233,13 +317,14 @@ public final class DnsComparison {
     }
   }
 
-  private void measure(String name, long pid, InetSocketAddress address, Results.Figures figures) {
-    Duration before = ProcessStatus.cpuTime(pid);
-    QueryLoad.Result result = load(address, options.measured());
-    double micros = ProcessStatus.cpuTime(pid).minus(before).toNanos() / 1e3 / result.answered();
+  private void measure(Contender server, Results.Figures figures) {
+    Duration before = ProcessStatus.cpuTime(server.pids());
+    QueryLoad.Result result = load(server.address(), options.measured());
+    double micros =
+        ProcessStatus.cpuTime(server.pids()).minus(before).toNanos() / 1e3 / result.answered();
     figures.perSecond().add(result.perSecond());
     figures.micros().add(micros);
-    rounds.log("  %s: %.0f /s, %.2f µs", name, result.perSecond(), micros);
+    rounds.log("  %s: %.0f /s, %.2f µs", server.name(), result.perSecond(), micros);
   }
 
   private QueryLoad.Result load(InetSocketAddress address, Duration duration) {
@@ -265,30 +350,42 @@ public final class DnsComparison {
     cluster.stopAll();
     cluster.startAll();
     CpuAffinity.bind(cluster.nodes().getFirst().pid(), Integer.toString(CpuAffinity.SERVER));
+    CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
     double perSecond = load(cluster.nodes().getFirst().dnsAddress(), AFTER_START).perSecond();
+    CpuAffinity.bind(ProcessHandle.current().pid(), "0-1");
     table.note(
         "First %d s after a start: %.0f /s, %.2f of the median",
         AFTER_START.toSeconds(), perSecond, perSecond / table.own().perSecond().median());
   }
 
   /// The node and the client share both CPUs, as in use.
-  private void withBothCpus(Cluster cluster, LargeZoneSteps steps)
+  private void withBothCpus(Cluster cluster, LargeZoneSteps steps, LargeZone zone)
       throws IOException, InterruptedException {
-    long node = cluster.nodes().getFirst().pid();
-    InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
-    CpuAffinity.bind(ProcessHandle.current().pid(), "0-1");
-    CpuAffinity.bind(node, "0-1");
+    NodeProcess node = cluster.nodes().getFirst();
+    CpuAffinity.bind(node.pid(), "0-1");
+    twoThreads(node, zone);
+    whileEnacting(node.dnsAddress(), steps);
+  }
+
+  /// The client needs a CPU too, so the rate could not double. The CPU time of a query shows what a
+  /// second thread would add on a larger machine.
+  private void twoThreads(NodeProcess withOne, LargeZone zone)
+      throws IOException, InterruptedException {
     rounds.log("measuring two threads");
-    load(address, options.warmUp());
-    // The client needs a CPU too, so the rate could not double. The CPU time of a query
-    // shows what the second thread would add on a larger machine.
-    Series gain = new Series();
-    rounds.repeat(
-        "round",
-        options.rounds(),
-        _ -> gain.add(2 * micros(node, address, 1) / micros(node, address, CLIENTS)));
-    table.note("Two threads: %.2f times as fast as one, by CPU time", gain.median());
-    whileEnacting(address, steps);
+    try (Cluster cluster = startNode(2);
+        HoldfastClient client = cluster.client("dns")) {
+      LargeZoneSteps steps = new LargeZoneSteps(client);
+      steps.importZone(zone, steps.submit(zone));
+      SignedLoad.awaitDns(client);
+      NodeProcess withTwo = cluster.nodes().getFirst();
+      load(withTwo.dnsAddress(), options.warmUp());
+      Series gain = new Series();
+      rounds.repeat(
+          "round",
+          options.rounds(),
+          _ -> gain.add(2 * micros(withOne, 1) / micros(withTwo, CLIENTS)));
+      table.note("Two threads: %.2f times as fast as one, by CPU time", gain.median());
+    }
   }
 
   private void whileEnacting(InetSocketAddress address, LargeZoneSteps steps) throws IOException {
@@ -309,8 +406,9 @@ public final class DnsComparison {
   }
 
   /// The node's CPU time for each query, while this many clients send queries.
-  private double micros(long node, InetSocketAddress address, int clients) {
-    Duration before = ProcessStatus.cpuTime(node);
+  private double micros(NodeProcess node, int clients) {
+    InetSocketAddress address = node.dnsAddress();
+    Duration before = ProcessStatus.cpuTime(node.pid());
     long answered =
         Stream.generate(() ->
                 CompletableFuture.supplyAsync(() -> load(address, options.measured()), THREADS))
@@ -319,7 +417,7 @@ public final class DnsComparison {
             .stream()
             .mapToLong(result -> result.join().answered())
             .sum();
-    return ProcessStatus.cpuTime(node).minus(before).toNanos() / 1e3 / answered;
+    return ProcessStatus.cpuTime(node.pid()).minus(before).toNanos() / 1e3 / answered;
   }
 
   /// A row for each server, and sentences about further measurements of the node.
@@ -335,14 +433,14 @@ public final class DnsComparison {
     }
 
     private final Figures own = new Figures();
-    private final Map<NameServer, Figures> peers = new EnumMap<>(NameServer.class);
+    private final Map<String, Figures> peers = new LinkedHashMap<>();
     private final StringBuilder sentences = new StringBuilder();
 
     Figures own() {
       return own;
     }
 
-    Figures of(NameServer peer) {
+    Figures of(String peer) {
       return peers.computeIfAbsent(peer, _ -> new Figures());
     }
 
@@ -359,7 +457,7 @@ public final class DnsComparison {
       peers.forEach((peer, figures) -> {
         Series ratios = own.perSecond().dividedBy(figures.perSecond());
         String ratio = Table.number(ratios.median(), "times as fast");
-        text.append(row(peer.toString(), figures, ratio, ratios.range()));
+        text.append(row(peer, figures, ratio, ratios.range()));
       });
       return text.append('\n').append(sentences).toString();
     }

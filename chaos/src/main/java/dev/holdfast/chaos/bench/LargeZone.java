@@ -5,13 +5,19 @@ import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Soa;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// A zone of many endpoints, each with addresses of both families, as read from a file.
 record LargeZone(ZoneFile file) {
@@ -43,6 +49,22 @@ record LargeZone(ZoneFile file) {
     return file.endpoints().entrySet().stream()
         .map(entry -> EndpointMessages.planned(entry.getKey(), entry.getValue()))
         .toList();
+  }
+
+  /// The addresses of these types, as text, for each name that has any.
+  Map<String, List<String>> addresses(RecordType... types) {
+    Map<String, List<String>> byName = new LinkedHashMap<>();
+    file.endpoints()
+        .forEach((name, sets) -> {
+          for (RecordSet set : sets) {
+            if (List.of(types).contains(set.type())) {
+              List<String> addresses =
+                  byName.computeIfAbsent(name.toString(), _ -> new ArrayList<>());
+              set.rdata().forEach(address -> addresses.add(Network.addressText(address)));
+            }
+          }
+        });
+    return byName;
   }
 
   Soa soa() {

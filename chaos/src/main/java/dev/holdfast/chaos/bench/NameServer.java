@@ -15,7 +15,10 @@ public enum NameServer {
   KNOT(ZoneFileServer.Kind.KNOT),
   NSD(ZoneFileServer.Kind.NSD),
   BIND(ZoneFileServer.Kind.BIND),
-  POWERDNS(ZoneFileServer.Kind.POWERDNS);
+  POWERDNS(ZoneFileServer.Kind.POWERDNS),
+
+  /// CoreDNS with etcd, which has no zone file.
+  COREDNS(null);
 
   private final ZoneFileServer.Kind kind;
 
@@ -28,17 +31,23 @@ public enum NameServer {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Whether the program is in a directory of `PATH`.
-  public boolean isInstalled() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, kind.program())));
+  /// The programs that this server needs, and that are in no directory of `PATH`.
+  List<String> missingPrograms() {
+    return (this == COREDNS ? Stream.of("coredns", "etcd") : Stream.of(kind.program()))
+        .filter(program -> !isInstalled(program))
+        .toList();
   }
 
-  /// Starts the server on CPU [CpuAffinity#SERVER].
+  private static boolean isInstalled(String program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+  }
+
+  /// Starts a server with a zone file on CPU [CpuAffinity#SERVER].
   ///
   /// @param plugins for the configuration of gdnsd
   ZoneFileServer start(Path directory, String apex, String zoneText, String plugins) {
-    List<String> launcher = List.of("taskset", "-c", Integer.toString(CpuAffinity.SERVER));
+    List<String> launcher = CpuAffinity.ON_SERVER_CPU;
     try {
       return this == GDNSD
           ? ZoneFileServer.gdnsd(directory, apex, zoneText, plugins, launcher)

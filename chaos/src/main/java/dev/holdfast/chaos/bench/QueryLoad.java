@@ -12,16 +12,23 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/// Sends queries from one socket: a fixed number at first, and then one for each response.
+/// Sends queries from many source ports, as resolvers do, and keeps a fixed number in flight.
 ///
-/// One thread on one CPU must be faster than any server, so it sends and receives in batches and
-/// checks only the header of a response.
+/// One thread on one CPU must be faster than any server, or it would measure itself. So it checks
+/// only the header of a response, and sends a small burst from each socket in turn: two system
+/// calls for each query would cost as much as a fast server's answer. When the oldest burst is
+/// answered, the next socket sends one.
 final class QueryLoad {
 
+  static final int PORTS = 128;
+
+  private static final int BURST = 8;
   private static final int IDS = 1 << 16;
   private static final int HEADER_OCTETS = 12;
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -37,6 +44,8 @@ final class QueryLoad {
   private final long[] sentNanos = new long[IDS];
   private final byte[] response = new byte[2048];
   private final Histogram nanos = new Histogram(MAX_NANOS, 3);
+  private final List<Socket> sockets = new ArrayList<>();
+  private final int burst;
   private int next;
   private long sent;
   private long answered;
@@ -45,6 +54,7 @@ final class QueryLoad {
   private QueryLoad(byte[][] queries, int inFlight) {
     this.queries = queries;
     this.inFlight = inFlight;
+    this.burst = Math.min(inFlight, BURST);
     this.next = ThreadLocalRandom.current().nextInt(queries.length);
   }
 
@@ -64,43 +74,56 @@ final class QueryLoad {
 
   private Result run(InetSocketAddress server, Duration duration) {
     Epoll.ensureAvailability();
-    Socket socket = LinuxSocket.newSocketDgram(SocketProtocolFamily.INET);
     try (Arena memory = Arena.ofConfined()) {
-      socket.connect(server);
-      socket.setRawOpt(SOL_SOCKET, SO_RCVTIMEO, timeout());
-      DatagramBatch.block(socket.intValue());
-      DatagramBatch batch = new DatagramBatch(socket.intValue(), memory);
-      long start = System.nanoTime();
-      long end = start + duration.toNanos();
-      long now = start;
-      while (now < end) {
-        for (int i = 0; i < inFlight; i += DatagramBatch.SIZE) {
-          send(batch, Math.min(inFlight - i, DatagramBatch.SIZE), now);
-        }
-        now = exchange(batch, end);
+      for (int i = 0; i < PORTS; i++) {
+        Socket socket = LinuxSocket.newSocketDgram(SocketProtocolFamily.INET);
+        sockets.add(socket);
+        socket.connect(server);
+        socket.setRawOpt(SOL_SOCKET, SO_RCVTIMEO, timeout());
+        DatagramBatch.block(socket.intValue());
       }
-      double seconds = (now - start) / 1e9;
-      long counted = answered;
-      while (answered + wrong < sent && receive(batch) > 0) {
-        // Only the responses still under way are wanted.
-      }
-      return new Result(counted, wrong, sent - answered - wrong, seconds, nanos);
+      return exchange(new DatagramBatch(sockets.getFirst().intValue(), memory), duration);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } finally {
-      close(socket);
+      sockets.forEach(QueryLoad::close);
     }
   }
 
-  /// Replaces each response by a query until `end`, or until no response comes.
-  private long exchange(DatagramBatch batch, long end) {
-    while (true) {
-      int received = receive(batch);
-      long now = System.nanoTime();
-      if (received <= 0 || now >= end) {
-        return now;
+  private Result exchange(DatagramBatch batch, Duration duration) {
+    long start = System.nanoTime();
+    long end = start + duration.toNanos();
+    long now = start;
+    long oldest = 0;
+    long bursts = 0;
+    while (now < end) {
+      while ((bursts - oldest) * burst < inFlight) {
+        sendBurst(batch, bursts++, now);
       }
-      send(batch, received, now);
+      receiveBurst(batch, oldest++);
+      now = System.nanoTime();
+    }
+    long counted = answered;
+    while (oldest < bursts) {
+      receiveBurst(batch, oldest++);
+    }
+    return new Result(counted, wrong, sent - answered - wrong, (now - start) / 1e9, nanos);
+  }
+
+  private void useSocketOf(DatagramBatch batch, long burstNumber) {
+    batch.use(sockets.get((int) (burstNumber % PORTS)).intValue());
+  }
+
+  /// Returns when all responses to a burst have come, or when no further one comes in time.
+  private void receiveBurst(DatagramBatch batch, long number) {
+    useSocketOf(batch, number);
+    int missing = burst;
+    while (missing > 0) {
+      int received = receive(batch);
+      if (received <= 0) {
+        return;
+      }
+      missing -= received;
     }
   }
 
@@ -118,8 +141,9 @@ final class QueryLoad {
     return received;
   }
 
-  private void send(DatagramBatch batch, int count, long now) {
-    for (int i = 0; i < count; i++) {
+  private void sendBurst(DatagramBatch batch, long number, long now) {
+    useSocketOf(batch, number);
+    for (int i = 0; i < burst; i++) {
       add(batch, now);
     }
     batch.send();

@@ -44,6 +44,11 @@ public final class ProcessStatus {
         .reduce(Duration.ZERO, Duration::plus);
   }
 
+  /// The CPU time that these processes and their running descendants have used together.
+  public static Duration cpuTime(List<Long> pids) {
+    return pids.stream().map(ProcessStatus::cpuTime).reduce(Duration.ZERO, Duration::plus);
+  }
+
   private static long bytes(long pid, String field) throws IOException {
     return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
         .filter(line -> line.startsWith(field))

@@ -12,8 +12,9 @@ interface ComparedStore extends AutoCloseable {
   /// Connects a new client to the leader.
   Target connect() throws InterruptedException;
 
-  /// Makes the record sets live as one change, in the store's own way.
-  void publish(int recordSets, long version) throws InterruptedException;
+  /// Makes the record sets live as one change, in the store's own way. Returns the time that this
+  /// took on a client that was already connected.
+  Duration publish(int recordSets, long version) throws InterruptedException;
 
   /// Deletes what publishing left behind. Not part of the measured time, since publishing does not
   /// wait for it.

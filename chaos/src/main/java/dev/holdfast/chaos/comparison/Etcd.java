@@ -40,9 +40,12 @@ final class Etcd implements ComparedStore {
   }
 
   @Override
-  public void publish(int recordSets, long version) throws InterruptedException {
+  public Duration publish(int recordSets, long version) throws InterruptedException {
     try (EtcdTarget target = new EtcdTarget(cluster.awaitLeader().address(), 1)) {
+      target.call(Work.READ, 0, "");
+      long begin = System.nanoTime();
       target.transact(new Values(64), recordSets);
+      return Duration.ofNanos(System.nanoTime() - begin);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.holdfast.cli.load.Publisher;
 import dev.holdfast.cli.load.Target;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetServiceGrpc;
@@ -43,10 +44,20 @@ final class Holdfast implements ComparedStore {
 
   @Override
   public Target connect() {
+    return new HoldfastTarget(List.of(clientOfLeader()));
+  }
+
+  /// Connects a stock gRPC stub to the leader.
+  Target connectStub() {
+    return new StubTarget(leader());
+  }
+
+  private HoldfastClient clientOfLeader() {
+    String leader = leader();
     List<String> addresses = new ArrayList<>(cluster.grpcAddresses());
-    addresses.remove(leader());
-    addresses.addFirst(leader());
-    return new HoldfastTarget(List.of(HoldfastClient.connect(addresses, caller())));
+    addresses.remove(leader);
+    addresses.addFirst(leader);
+    return HoldfastClient.connect(addresses, caller());
   }
 
   private static ClientOptions caller() {
@@ -60,9 +71,12 @@ final class Holdfast implements ComparedStore {
   }
 
   @Override
-  public void publish(int recordSets, long version) {
-    try (HoldfastClient client = cluster.client("contest")) {
+  public Duration publish(int recordSets, long version) {
+    try (HoldfastClient client = clientOfLeader()) {
+      client.recordSets().read(HoldfastTarget.readRequest(0, Consistency.CONSISTENCY_LINEARIZABLE));
+      long begin = System.nanoTime();
       new Publisher(client).publish(recordSets, version);
+      return Duration.ofNanos(System.nanoTime() - begin);
     }
   }
 

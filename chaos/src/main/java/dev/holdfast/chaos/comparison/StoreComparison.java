@@ -7,10 +7,7 @@ import dev.holdfast.chaos.cluster.ProcessStatus;
 import dev.holdfast.chaos.measure.Comparison;
 import dev.holdfast.chaos.measure.Comparison.Quantity;
 import dev.holdfast.chaos.measure.Rounds;
-import dev.holdfast.chaos.measure.WrongResultException;
-import dev.holdfast.cli.load.Load;
 import dev.holdfast.cli.load.LoadOptions;
-import dev.holdfast.cli.load.LoadReport;
 import dev.holdfast.cli.load.Mix;
 import dev.holdfast.cli.load.Target;
 import dev.holdfast.cli.load.Values;
@@ -18,10 +15,33 @@ import dev.holdfast.cli.load.Work;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
 
 /// Measures Holdfast and etcd in turn. In each round, etcd is measured first.
+///
+/// etcd is always called through a stock gRPC stub. Holdfast takes each load twice: through such a
+/// stub, and through the Java client, which multiplexes its calls over one stream.
 public final class StoreComparison {
+
+  /// The groups of rows, which can be measured separately.
+  public enum Part {
+    WRITES,
+    LATENCY,
+    READS,
+    LOCAL,
+    PLAN,
+    MEMORY,
+    FAILOVER,
+    START;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /// @param rounds how many rounds are measured
   /// @param warmUp how long each store is written to before the first round
@@ -30,10 +50,21 @@ public final class StoreComparison {
   /// @param electionTimeout the shortest time that a follower waits for a silent leader; the
   ///   longest is twice as long
   public record Options(
-      int rounds, Duration warmUp, Duration measured, int failOvers, Duration electionTimeout) {
+      Set<Part> parts,
+      int rounds,
+      Duration warmUp,
+      Duration measured,
+      int failOvers,
+      Duration electionTimeout) {
 
     public static final Options DEFAULT =
-        new Options(5, Duration.ofSeconds(45), Duration.ofSeconds(6), 5, Duration.ofSeconds(1));
+        new Options(
+            Set.of(Part.values()),
+            5,
+            Duration.ofSeconds(45),
+            Duration.ofSeconds(6),
+            5,
+            Duration.ofSeconds(1));
   }
 
   private static final int KEYS = 10_000;
@@ -52,6 +83,13 @@ public final class StoreComparison {
   private static final Quantity LOCAL_READS = new Quantity("local reads, 256 in flight", RATE);
   private static final Quantity PUBLISHING =
       new Quantity("10 000 record sets, a plan or transactions of 128", RATE);
+  private static final Quantity WRITE_CPU = new Quantity("servers' CPU time for a write", "µs");
+  private static final Quantity READ_CPU =
+      new Quantity("servers' CPU time for a linearizable read", "µs");
+  private static final Quantity LOCAL_READ_CPU =
+      new Quantity("servers' CPU time for a local read", "µs");
+  private static final Quantity PUBLISHING_CPU =
+      new Quantity("servers' CPU time for one of those record sets", "µs");
   private static final Quantity FAIL_OVER =
       new Quantity("failover, to the next acknowledged write", "s");
   private static final Quantity MEMORY =
@@ -80,13 +118,17 @@ public final class StoreComparison {
   /// @param progress receives each figure when it is measured
   public static Comparison run(Options options, PrintWriter progress) throws InterruptedException {
     StoreComparison comparison = new StoreComparison(options, progress);
-    try (ComparedStore theirs = new Etcd(options.electionTimeout());
-        ComparedStore ours = new Holdfast(options.electionTimeout())) {
-      comparison.run(theirs, ours);
+    if (!options.parts().equals(Set.of(Part.START))) {
+      try (ComparedStore theirs = new Etcd(options.electionTimeout());
+          Holdfast ours = new Holdfast(options.electionTimeout())) {
+        comparison.run(theirs, ours);
+      }
     }
     // The starts come last. By then the JVM has optimised the client, so it slows down neither
     // store.
-    comparison.starts();
+    if (comparison.has(Part.START)) {
+      comparison.starts();
+    }
     return comparison.results;
   }
 
@@ -129,91 +171,145 @@ public final class StoreComparison {
     try (started;
         Target target = started.connect()) {
       target.prepare(new Values(VALUE_BYTES), 1);
-      return load(target, Work.WRITE, IN_FLIGHT, Duration.ZERO, FIRST).perSecond();
+      return load(started, target, Work.WRITE, IN_FLIGHT, Duration.ZERO, FIRST)
+          .report()
+          .perSecond();
     }
   }
 
-  private void run(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
-    for (ComparedStore each : List.of(theirs, ours)) {
-      rounds.log("%s: warming up", each.name());
-      warmUp(each);
+  private boolean has(Part part) {
+    return options.parts().contains(part);
+  }
+
+  private void run(ComparedStore theirs, Holdfast ours) throws InterruptedException {
+    try (Target etcd = theirs.connect();
+        Target stub = ours.connectStub();
+        Target client = ours.connect()) {
+      warmUp(theirs, List.of(etcd));
+      warmUp(ours, List.of(client, stub));
     }
     rounds.repeat(
         "round",
         options.rounds(),
         round -> {
           loads(theirs, ours);
-          both(PUBLISHING, publishing(theirs, round), publishing(ours, round));
+          if (has(Part.PLAN)) {
+            publishing(theirs, ours, round);
+          }
         });
-    memory(theirs, ours);
+    if (has(Part.MEMORY)) {
+      memory(theirs, ours);
+    }
     rounds.repeat(
         "failover",
-        options.failOvers(),
+        has(Part.FAILOVER) ? options.failOvers() : 0,
         _ -> both(FAIL_OVER, seconds(theirs.failOver()), seconds(ours.failOver())));
   }
 
-  private void warmUp(ComparedStore each) throws InterruptedException {
-    try (Target target = each.connect()) {
-      target.prepare(new Values(VALUE_BYTES), KEYS);
-      load(target, Work.WRITE, IN_FLIGHT, UNCOUNTED, options.warmUp());
-      load(target, Work.READ, IN_FLIGHT, UNCOUNTED, options.warmUp().dividedBy(4));
-      load(target, Work.LOCAL_READ, IN_FLIGHT, UNCOUNTED, options.warmUp().dividedBy(4));
+  /// Each store gets the same time, which its clients share.
+  private void warmUp(ComparedStore store, List<Target> clients) throws InterruptedException {
+    rounds.log("%s: warming up", store.name());
+    clients.getFirst().prepare(new Values(VALUE_BYTES), KEYS);
+    Duration share = options.warmUp().dividedBy(clients.size());
+    for (Target client : clients) {
+      load(store, client, Work.WRITE, IN_FLIGHT, UNCOUNTED, share);
+      if (has(Part.READS)) {
+        load(store, client, Work.READ, IN_FLIGHT, UNCOUNTED, share.dividedBy(4));
+      }
+      if (has(Part.LOCAL)) {
+        load(store, client, Work.LOCAL_READ, IN_FLIGHT, UNCOUNTED, share.dividedBy(4));
+      }
     }
     long enough = System.nanoTime() + options.warmUp().dividedBy(4).toNanos();
-    for (int version = 0; version == 0 || System.nanoTime() < enough; version++) {
-      each.publish(KEYS, version);
-      each.cleanUp();
+    for (int version = 0;
+        has(Part.PLAN) && (version == 0 || System.nanoTime() < enough);
+        version++) {
+      store.publish(KEYS, version);
+      store.cleanUp();
     }
   }
 
-  private void loads(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
-    try (Target etcd = theirs.connect();
-        Target holdfast = ours.connect()) {
-      LoadReport etcdWrites = load(etcd, Work.WRITE, IN_FLIGHT);
-      LoadReport writes = load(holdfast, Work.WRITE, IN_FLIGHT);
-      both(WRITES, etcdWrites.perSecond(), writes.perSecond());
-      both(WRITE_TAIL, etcdWrites.millis(99), writes.millis(99));
-      both(SINGLE, load(etcd, Work.WRITE, 1).millis(50), load(holdfast, Work.WRITE, 1).millis(50));
-      both(
-          READS,
-          load(etcd, Work.READ, IN_FLIGHT).perSecond(),
-          load(holdfast, Work.READ, IN_FLIGHT).perSecond());
-      both(
-          LOCAL_READS,
-          load(etcd, Work.LOCAL_READ, IN_FLIGHT).perSecond(),
-          load(holdfast, Work.LOCAL_READ, IN_FLIGHT).perSecond());
+  private void loads(ComparedStore theirs, Holdfast ours) throws InterruptedException {
+    if (has(Part.WRITES)) {
+      Turns writes = turns(theirs, ours, Work.WRITE, IN_FLIGHT);
+      add(WRITES, writes, it -> it.report().perSecond());
+      add(WRITE_TAIL, writes, it -> it.report().millis(99));
+      add(WRITE_CPU, writes, MeasuredLoad::serverMicros);
+    }
+    if (has(Part.LATENCY)) {
+      add(SINGLE, turns(theirs, ours, Work.WRITE, 1), it -> it.report().millis(50));
+    }
+    if (has(Part.READS)) {
+      Turns reads = turns(theirs, ours, Work.READ, IN_FLIGHT);
+      add(READS, reads, it -> it.report().perSecond());
+      add(READ_CPU, reads, MeasuredLoad::serverMicros);
+    }
+    if (has(Part.LOCAL)) {
+      Turns reads = turns(theirs, ours, Work.LOCAL_READ, IN_FLIGHT);
+      add(LOCAL_READS, reads, it -> it.report().perSecond());
+      add(LOCAL_READ_CPU, reads, MeasuredLoad::serverMicros);
     }
   }
 
-  private LoadReport load(Target target, Work work, int inFlight) throws InterruptedException {
-    return load(target, work, inFlight, UNCOUNTED, options.measured());
-  }
+  /// The same load on etcd, on Holdfast through a stock stub, and on Holdfast through its client.
+  private record Turns(MeasuredLoad etcd, MeasuredLoad stub, MeasuredLoad client) {}
 
-  private static LoadReport load(
-      Target target, Work work, int inFlight, Duration uncounted, Duration measured)
+  private Turns turns(ComparedStore theirs, Holdfast ours, Work work, int inFlight)
       throws InterruptedException {
-    LoadReport report =
-        Load.run(
-            target,
-            LoadOptions.DEFAULT
-                .withMix(Mix.only(work))
-                .withInFlight(inFlight)
-                .lasting(uncounted, measured));
-    if (report.failed() > 0 || report.done() == 0) {
-      throw new WrongResultException(
-          "The measurement of %s is not valid. Of its %s operations, %d were done, %d were refused and %d failed."
-              .formatted(
-                  target.name(), work.text(), report.done(), report.refused(), report.failed()));
+    try (Target etcd = theirs.connect();
+        Target stub = ours.connectStub();
+        Target client = ours.connect()) {
+      return new Turns(
+          load(theirs, etcd, work, inFlight, UNCOUNTED, options.measured()),
+          load(ours, stub, work, inFlight, UNCOUNTED, options.measured()),
+          load(ours, client, work, inFlight, UNCOUNTED, options.measured()));
     }
-    return report;
   }
 
-  private static double publishing(ComparedStore each, int round) throws InterruptedException {
-    long begin = System.nanoTime();
-    each.publish(KEYS, round);
-    Duration taken = Duration.ofNanos(System.nanoTime() - begin);
-    each.cleanUp();
-    return KEYS / seconds(taken);
+  /// Adds two rows. That of the Java client has the plain name, which scripts know.
+  private void add(Quantity quantity, Turns turns, ToDoubleFunction<MeasuredLoad> figure) {
+    double etcd = figure.applyAsDouble(turns.etcd());
+    both(
+        new Quantity(quantity.name() + ", stock stub", quantity.unit()),
+        etcd,
+        figure.applyAsDouble(turns.stub()));
+    both(quantity, etcd, figure.applyAsDouble(turns.client()));
+  }
+
+  private static MeasuredLoad load(
+      ComparedStore store,
+      Target target,
+      Work work,
+      int inFlight,
+      Duration uncounted,
+      Duration measured)
+      throws InterruptedException {
+    return MeasuredLoad.run(
+        target,
+        store.pids(),
+        LoadOptions.DEFAULT
+            .withMix(Mix.only(work))
+            .withInFlight(inFlight)
+            .lasting(uncounted, measured));
+  }
+
+  private record Published(double perSecond, double serverMicros) {}
+
+  private void publishing(ComparedStore theirs, ComparedStore ours, int round)
+      throws InterruptedException {
+    Published etcd = publish(theirs, round);
+    Published holdfast = publish(ours, round);
+    both(PUBLISHING, etcd.perSecond(), holdfast.perSecond());
+    both(PUBLISHING_CPU, etcd.serverMicros(), holdfast.serverMicros());
+  }
+
+  /// The CPU time includes the cleanup.
+  private static Published publish(ComparedStore store, int round) throws InterruptedException {
+    Duration before = ProcessStatus.cpuTime(store.pids());
+    Duration taken = store.publish(KEYS, round);
+    store.cleanUp();
+    Duration used = ProcessStatus.cpuTime(store.pids()).minus(before);
+    return new Published(KEYS / seconds(taken), used.toNanos() / 1e3 / KEYS);
   }
 
   private void memory(ComparedStore theirs, ComparedStore ours) throws InterruptedException {

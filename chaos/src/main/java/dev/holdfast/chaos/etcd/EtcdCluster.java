@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Three etcd servers on loopback with default settings, except for the election timeout. Their
-/// data is in a temporary directory, and fsync is on.
+/// etcd servers on loopback with default settings, except for the election timeout. Their data is
+/// in a temporary directory, and fsync is on.
 public final class EtcdCluster implements AutoCloseable {
 
   private static final int MEMBERS = 3;
@@ -22,27 +22,36 @@ public final class EtcdCluster implements AutoCloseable {
   private final List<EtcdServer> servers = new ArrayList<>();
   private final Thread atExit = new Thread(this::end, "etcd-at-exit");
 
-  private EtcdCluster(Duration electionTimeout) throws IOException {
+  private EtcdCluster(int size, List<String> launcher, Duration electionTimeout)
+      throws IOException {
     directory = TemporaryDirectory.create("etcd-");
     Runtime.getRuntime().addShutdownHook(atExit);
-    for (int index = 0; index < MEMBERS; index++) {
+    for (int index = 0; index < size; index++) {
       servers.add(
           new EtcdServer("e" + index, directory.path(), FreePorts.next(), FreePorts.next()));
     }
     String members = servers.stream().map(EtcdServer::member).collect(Collectors.joining(","));
     for (EtcdServer server : servers) {
-      server.use(members, electionTimeout);
+      server.use(launcher, members, electionTimeout);
     }
   }
 
-  /// Starts a cluster and waits for its leader.
+  /// Starts three servers and waits for their leader.
   ///
   /// @param electionTimeout the shortest time a follower waits for a silent leader; the longest is
   ///   twice that
   /// @throws ClusterException if etcd is not installed, or no leader is elected
   public static EtcdCluster start(Duration electionTimeout)
       throws IOException, InterruptedException {
-    EtcdCluster cluster = new EtcdCluster(electionTimeout);
+    return start(MEMBERS, List.of(), electionTimeout);
+  }
+
+  /// Starts `size` servers and waits for their leader.
+  ///
+  /// @param launcher stands before the program on its command line, such as `taskset`
+  static EtcdCluster start(int size, List<String> launcher, Duration electionTimeout)
+      throws IOException, InterruptedException {
+    EtcdCluster cluster = new EtcdCluster(size, launcher, electionTimeout);
     try {
       for (EtcdServer server : cluster.servers) {
         server.start();

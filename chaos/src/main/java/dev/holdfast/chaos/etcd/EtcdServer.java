@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// One etcd server, which can be stopped and started again.
 public final class EtcdServer implements AutoCloseable {
@@ -44,8 +45,8 @@ public final class EtcdServer implements AutoCloseable {
     return name + "=" + peerUrl;
   }
 
-  void use(String members, Duration electionTimeout) {
-    command =
+  void use(List<String> launcher, String members, Duration electionTimeout) {
+    List<String> etcd =
         List.of(
             COMMAND,
             "--name=" + name,
@@ -60,6 +61,7 @@ public final class EtcdServer implements AutoCloseable {
             "--log-level=error",
             "--heartbeat-interval=" + electionTimeout.toMillis() / HEARTBEATS_PER_TIMEOUT,
             "--election-timeout=" + electionTimeout.toMillis());
+    command = Stream.concat(launcher.stream(), etcd.stream()).toList();
   }
 
   public String address() {

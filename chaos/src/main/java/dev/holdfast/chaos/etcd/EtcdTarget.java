@@ -19,7 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// etcd through gRPC's Java stubs, at one of its members.
 public final class EtcdTarget implements Target {
@@ -61,14 +65,18 @@ public final class EtcdTarget implements Target {
 
   /// Puts every key, in transactions of the largest size etcd accepts.
   public void transact(Values values, int keys) {
-    for (int from = 0; from < keys; from += OPERATIONS_PER_TRANSACTION) {
-      TxnRequest.Builder transaction = TxnRequest.newBuilder();
-      for (int key = from; key < Math.min(keys, from + OPERATIONS_PER_TRANSACTION); key++) {
-        transaction.addSuccess(
-            RequestOp.newBuilder().setRequestPut(put(key, values.of(key))).build());
-      }
-      stub(0).txn(transaction.build());
-    }
+    transact(IntStream.range(0, keys).mapToObj(key -> put(key, values.of(key))));
+  }
+
+  /// Puts these keys with their values, in transactions of the largest size etcd accepts.
+  void transact(Map<String, String> values) {
+    transact(values.entrySet().stream().map(it -> put(bytes(it.getKey()), it.getValue())));
+  }
+
+  private void transact(Stream<PutRequest> puts) {
+    puts.map(put -> RequestOp.newBuilder().setRequestPut(put).build())
+        .gather(Gatherers.windowFixed(OPERATIONS_PER_TRANSACTION))
+        .forEach(window -> stub(0).txn(TxnRequest.newBuilder().addAllSuccess(window).build()));
   }
 
   @Override
@@ -102,7 +110,11 @@ public final class EtcdTarget implements Target {
   }
 
   private static PutRequest put(int key, String value) {
-    return PutRequest.newBuilder().setKey(key(key)).setValue(bytes(value)).build();
+    return put(key(key), value);
+  }
+
+  private static PutRequest put(ByteString key, String value) {
+    return PutRequest.newBuilder().setKey(key).setValue(bytes(value)).build();
   }
 
   private static ByteString key(int key) {

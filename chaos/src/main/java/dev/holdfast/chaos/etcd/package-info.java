@@ -1,5 +1,5 @@
-/// Runs etcd for comparison: a cluster on this machine, and a client of its public v3 API that uses
-/// gRPC's Java stubs, like Holdfast's own client.
+/// Runs etcd for comparison: a cluster on this machine, a client of its public v3 API that uses
+/// gRPC's Java stubs, and CoreDNS servers that answer from such a cluster.
 ///
 /// Invariant: when an [EtcdCluster] is closed, or the JVM that started it ends, its processes have
 /// ended and its directory is deleted.

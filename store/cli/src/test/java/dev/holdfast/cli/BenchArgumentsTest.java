@@ -16,6 +16,8 @@ class BenchArgumentsTest {
           bench against-etcd --rounds 0         | --rounds is 0. It must be at least 1.
           bench against-etcd --warm-up 0s       | --warm-up is 0ms. It must be greater than 0
           bench against-etcd --duration 8d      | --duration is 8d0h. It must be greater than 0, and at most 7d.
+          bench against-etcd --only writes,dns  | 'dns'
+          bench against-etcd --only failover --failovers 0 | would measure nothing
           bench dns --endpoints 0               | --names is 0. It must be at least 1.
           bench dns --warm-up 0s                | --warm-up is 0ms. It must be greater than 0
           bench dns --duration 0s               | --duration is 0ms. It must be greater than 0

@@ -3,12 +3,15 @@ package dev.holdfast.verification.benchmarks;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.comparison.StoreComparison;
 import dev.holdfast.chaos.comparison.StoreComparison.Options;
+import dev.holdfast.chaos.comparison.StoreComparison.Part;
 import dev.holdfast.chaos.measure.Comparison;
 import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,11 +27,26 @@ import picocli.CommandLine.Spec;
           + " several rounds. Prints the median of each measurement, and the ratio of Holdfast's"
           + " result to that of etcd. Neither cluster uses TLS. Both sync to the same disk and"
           + " have the same election timeouts.",
+      "Rows that end in 'stock stub' call Holdfast as etcd is called, with one gRPC call for each"
+          + " request. The other rows use the Java client, which multiplexes its calls.",
       "etcd must be installed; on Debian, its package is etcd-server. The exit code is 3"
           + " if a cluster does not start or an operation fails."
     },
-    footer = {"  holdfast bench against-etcd", "  holdfast bench against-etcd --rounds 9 --json"})
+    footer = {
+      "  holdfast bench against-etcd",
+      "  holdfast bench against-etcd --only writes,reads --json"
+    })
 public final class AgainstEtcd implements Callable<Integer> {
+
+  @Option(
+      names = "--only",
+      paramLabel = "PART",
+      split = ",",
+      description =
+          "Measure only these parts, separated by commas: writes, latency (one write at a time),"
+              + " reads (linearizable), local (local reads), plan, memory, failover, start (writes"
+              + " after a start). Default: all.")
+  private List<Part> only = List.of(Part.values());
 
   @Option(
       names = "--rounds",
@@ -74,8 +92,17 @@ public final class AgainstEtcd implements Callable<Integer> {
     Arguments.requireAtLeast("--failovers", failOvers, 0);
     Arguments.requireTime("--warm-up", warmUp);
     Arguments.requireTime("--duration", measured);
+    if (failOvers == 0 && only.stream().allMatch(Part.FAILOVER::equals)) {
+      throw CommandException.usage("--only failover with --failovers 0 would measure nothing.");
+    }
     Options options =
-        new Options(rounds, warmUp, measured, failOvers, Options.DEFAULT.electionTimeout());
+        new Options(
+            Set.copyOf(only),
+            rounds,
+            warmUp,
+            measured,
+            failOvers,
+            Options.DEFAULT.electionTimeout());
     try {
       Comparison results = StoreComparison.run(options, spec.commandLine().getErr());
       spec.commandLine()

@@ -27,9 +27,12 @@ import picocli.CommandLine.Spec;
       "Compares the queries per second (QPS) of a node with those of other name servers.",
       "Starts one node, and those of the other servers that are installed on this"
           + " machine. All servers hold the same zone and answer with one thread on one"
-          + " CPU. The client runs on a second CPU, and measures the servers in turn"
+          + " CPU. The client runs on a second CPU, sends from many source ports, and measures the servers in turn"
           + " for several rounds. Prints the median rate of each server, and the ratio of"
           + " Holdfast's rate to it.",
+      "CoreDNS answers from etcd, with and without its cache, and needs the programs coredns and"
+          + " etcd. With it, a second table gives the time from a write to the new answer at three"
+          + " servers.",
       "Needs Linux, two CPUs and the program taskset. The exit code is 3 if a"
           + " server does not start or gives a wrong answer."
     },
@@ -42,7 +45,7 @@ public final class CompareDns implements Callable<Integer> {
       split = ",",
       description =
           "The servers to compare with, separated by commas: gdnsd, knot, nsd, bind,"
-              + " powerdns. Default: all that are installed.")
+              + " powerdns, coredns. Default: all that are installed.")
   private List<NameServer> against = List.of(NameServer.values());
 
   @Option(

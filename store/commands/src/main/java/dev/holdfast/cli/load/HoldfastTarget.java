@@ -78,9 +78,7 @@ public final class HoldfastTarget implements Target {
     try {
       return switch (work) {
         case WRITE -> {
-          client
-              .recordSets()
-              .put(PutRecordSetsRequest.newBuilder().addRecordSets(set(key, value)).build());
+          client.recordSets().put(writeRequest(key, value));
           yield Result.DONE;
         }
         case READ -> read(client, key, Consistency.CONSISTENCY_LINEARIZABLE);
@@ -94,12 +92,19 @@ public final class HoldfastTarget implements Target {
   }
 
   private static Result read(HoldfastClient client, int key, Consistency consistency) {
-    GetRecordSetsRequest request =
-        GetRecordSetsRequest.newBuilder()
-            .addNames(name(key))
-            .setRead(ReadOptions.newBuilder().setConsistency(consistency))
-            .build();
+    GetRecordSetsRequest request = readRequest(key, consistency);
     return client.recordSets().read(request).getEndpointsCount() == 1 ? Result.DONE : Result.FAILED;
+  }
+
+  public static GetRecordSetsRequest readRequest(int key, Consistency consistency) {
+    return GetRecordSetsRequest.newBuilder()
+        .addNames(name(key))
+        .setRead(ReadOptions.newBuilder().setConsistency(consistency))
+        .build();
+  }
+
+  public static PutRecordSetsRequest writeRequest(int key, String value) {
+    return PutRecordSetsRequest.newBuilder().addRecordSets(set(key, value)).build();
   }
 
   /// The DNS name of a key.

@@ -91,7 +91,6 @@ public final class DatagramBatch {
           FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
           Linker.Option.firstVariadicArg(2));
 
-  private final int socket;
   private final MemorySegment addresses;
   private final boolean isWildcard;
   private final MemorySegment controls;
@@ -102,6 +101,7 @@ public final class DatagramBatch {
   private final MemorySegment sentVectors;
   private final byte[] ipv4Sender = new byte[4];
   private final byte[] ipv6Sender = new byte[16];
+  private int socket;
   private int waiting;
 
   /// @param socket the file descriptor of a blocking UDP socket
@@ -178,6 +178,12 @@ public final class DatagramBatch {
     } catch (Throwable impossible) {
       throw new IllegalStateException(impossible);
     }
+  }
+
+  /// Receives and sends on another socket from now on. A client with many source ports thus needs
+  /// the memory of only one batch.
+  public void use(int otherSocket) {
+    socket = otherSocket;
   }
 
   /// Waits for at least one datagram, and returns how many it has received, or -1 if the call
