@@ -69,6 +69,11 @@ public final class AnswerCache {
     return version.zones.refersTo(zones.get()) ? version : advance();
   }
 
+  /// The table as it is, which may have answers of earlier zones.
+  AnswerTable lastTable() {
+    return current.answers;
+  }
+
   private synchronized Version advance() {
     Zones next = Objects.requireNonNull(zones.get(), "no zones");
     Zones before = current.zones.get();
@@ -217,6 +222,11 @@ public final class AnswerCache {
         }
       }
       return null;
+    }
+
+    /// The answer in the first slot for `hash`, which may be that of another question, or null.
+    CompiledAnswer likelyAnswer(int hash) {
+      return slots[slot(hash, 0)];
     }
 
     /// Puts `answer` into the first of its slots that is free or holds an outdated answer. If there

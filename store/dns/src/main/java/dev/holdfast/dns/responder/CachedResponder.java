@@ -125,6 +125,10 @@ public final class CachedResponder {
     return query.echoSubnet(request, scopeBits, response, end);
   }
 
+  AnswerCache cache() {
+    return cache;
+  }
+
   /// The code of the last response.
   public Rcode rcode() {
     return rcode;

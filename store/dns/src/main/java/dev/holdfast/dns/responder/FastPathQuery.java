@@ -176,16 +176,34 @@ final class FastPathQuery {
 
   /// The hash of the question in the first `length` octets.
   static int hash(byte[] question, int length) {
+    return hash(question, 0, length);
+  }
+
+  /// The hash ignores case, so that it can be taken from a request as it came.
+  private static int hash(byte[] octets, int start, int end) {
     long mixed = 0;
-    int at = 0;
-    for (; at + Long.BYTES <= length; at += Long.BYTES) {
-      mixed = (mixed ^ (long) LONGS.get(question, at)) * MULTIPLIER;
+    int at = start;
+    for (; at + Long.BYTES <= end; at += Long.BYTES) {
+      mixed = (mixed ^ lowerCase((long) LONGS.get(octets, at))) * MULTIPLIER;
       mixed ^= mixed >>> 32;
     }
-    for (; at < length; at++) {
-      mixed = (mixed ^ question[at]) * MULTIPLIER;
+    long rest = 0;
+    for (; at < end; at++) {
+      rest = rest << 8 | octets[at] & 0xff;
     }
+    mixed = (mixed ^ lowerCase(rest)) * MULTIPLIER;
     return (int) (mixed ^ mixed >>> 32);
+  }
+
+  /// The [#hash()] that [#read] would give for `request`, at a part of its cost. For a request that
+  /// [#read] rejects, the result is arbitrary.
+  static int peekHash(byte[] request, int length) {
+    int end = endOfName(request, length) + 4;
+    if (end < HEADER_OCTETS || end > length) {
+      return 0;
+    }
+    int hash = hash(request, HEADER_OCTETS, end);
+    return end + OptRecord.OCTETS <= length && request[end + 7] < 0 ? withDnssec(hash) : hash;
   }
 
   /// The hash of the same question with the DO bit, which has an answer of its own.

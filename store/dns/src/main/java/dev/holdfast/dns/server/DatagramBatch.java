@@ -11,6 +11,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
 /// Receives and sends up to [#SIZE] datagrams in one system call each, with Linux's `recvmmsg` and
@@ -94,11 +95,16 @@ public final class DatagramBatch {
   private final MemorySegment addresses;
   private final boolean isWildcard;
   private final MemorySegment controls;
-  private final MemorySegment requests;
-  private final MemorySegment responses;
   private final MemorySegment received;
   private final MemorySegment sent;
   private final MemorySegment sentVectors;
+
+  /// Octets are copied through buffers. A copy between a segment and an array takes twice as long
+  /// with the little inlining that a node allows its compiler.
+  private final ByteBuffer requestOctets;
+
+  private final ByteBuffer responseOctets;
+  private final ByteBuffer addressOctets;
   private final byte[] ipv4Sender = new byte[4];
   private final byte[] ipv6Sender = new byte[16];
   private int socket;
@@ -116,8 +122,11 @@ public final class DatagramBatch {
     controls = memory.allocate((long) SIZE * CONTROL_SPACE, 8);
     this.socket = socket;
     addresses = memory.allocate((long) SIZE * ADDRESS_SPACE, 8);
-    requests = memory.allocate((long) SIZE * REQUEST, 64);
-    responses = memory.allocate((long) SIZE * RESPONSE, 64);
+    MemorySegment requests = memory.allocate((long) SIZE * REQUEST, 64);
+    MemorySegment responses = memory.allocate((long) SIZE * RESPONSE, 64);
+    requestOctets = requests.asByteBuffer();
+    responseOctets = responses.asByteBuffer();
+    addressOctets = addresses.asByteBuffer();
     received = memory.allocate((long) SIZE * HEADER, 64);
     sent = memory.allocate((long) SIZE * HEADER, 64);
     MemorySegment receivedVectors = memory.allocate((long) SIZE * IOVEC, 64);
@@ -199,7 +208,7 @@ public final class DatagramBatch {
   /// Copies the datagram received at `i` to `target`, and returns its length.
   public int copyReceived(int i, byte[] target) {
     int length = received.get(JAVA_INT, (long) i * HEADER + LENGTH);
-    MemorySegment.copy(requests, JAVA_BYTE, (long) i * REQUEST, target, 0, length);
+    requestOctets.get(i * REQUEST, target, 0, length);
     return length;
   }
 
@@ -225,7 +234,7 @@ public final class DatagramBatch {
   }
 
   private byte[] copied(long from, byte[] address) {
-    MemorySegment.copy(addresses, JAVA_BYTE, from, address, 0, address.length);
+    addressOctets.get((int) from, address);
     return address;
   }
 
@@ -261,7 +270,7 @@ public final class DatagramBatch {
   }
 
   private void add(long address, byte[] octets, int length) {
-    MemorySegment.copy(octets, 0, responses, JAVA_BYTE, (long) waiting * RESPONSE, length);
+    responseOctets.put(waiting * RESPONSE, octets, 0, length);
     sent.set(JAVA_LONG, (long) waiting * HEADER + NAME, address);
     sentVectors.set(JAVA_LONG, (long) waiting * IOVEC + IOVEC_LENGTH, length);
     waiting++;

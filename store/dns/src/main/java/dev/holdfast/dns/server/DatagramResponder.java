@@ -1,5 +1,6 @@
 package dev.holdfast.dns.server;
 
+import dev.holdfast.dns.responder.AnswerPrefetch;
 import dev.holdfast.dns.responder.CachedResponder;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
@@ -23,10 +24,14 @@ final class DatagramResponder {
   /// No datagram is longer. Some clients send even large updates over UDP.
   static final int MAX_REQUEST_OCTETS = 65_536;
 
+  /// A smaller batch has too few cache misses to overlap.
+  private static final int MIN_PREFETCHED = 4;
+
   private final byte[] request = new byte[MAX_REQUEST_OCTETS];
   private final byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];
   private final RequestHandler handler;
   private final ProxyHeader proxyHeader = new ProxyHeader();
+  private final AnswerPrefetch prefetch = new AnswerPrefetch(DatagramBatch.SIZE);
   private volatile Clients clients;
   private ReplyCounts counts;
   private TrafficSampler sampler;
@@ -62,6 +67,18 @@ final class DatagramResponder {
   /// The buffer that holds the last response.
   byte[] response() {
     return response;
+  }
+
+  /// Prefetches the cached answers to the first `count` requests of `batch`. With several views,
+  /// finding each client's cache a second time would cost about as much as the prefetch saves.
+  void prefetch(DatagramBatch batch, int count) {
+    List<CachedResponder> cached = clients.cachedByView();
+    if (count >= MIN_PREFETCHED && cached.size() == 1) {
+      for (int i = 0; i < count; i++) {
+        prefetch.add(request, batch.copyReceived(i, request));
+      }
+      prefetch.load(cached.getFirst());
+    }
   }
 
   /// Must be called before each batch of requests, on the thread that answers them. It starts the

@@ -94,6 +94,7 @@ final class LinuxDatagramSocket implements DatagramSocket {
           LOG.debug("datagrams could not be received");
           LockSupport.parkNanos(PAUSE_NANOS);
         }
+        responder.prefetch(batch, received);
         responder.beginBatch();
         for (int i = 0; i < received; i++) {
           int octets =
