@@ -70,7 +70,7 @@ final class DatagramResponder {
   }
 
   /// Prefetches the cached answers to the first `count` requests of `batch`. With several views,
-  /// finding each client's cache a second time would cost about as much as the prefetch saves.
+  /// that would gain little, because each client's cache would have to be found twice.
   void prefetch(DatagramBatch batch, int count) {
     List<CachedResponder> cached = clients.cachedByView();
     if (count >= MIN_PREFETCHED && cached.size() == 1) {

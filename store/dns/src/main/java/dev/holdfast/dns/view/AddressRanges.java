@@ -23,6 +23,9 @@ public final class AddressRanges<T> {
   private final byte[][] starts;
   private final List<T> values;
 
+  /// The IPv4 addresses among `starts` as numbers, which are much faster to search.
+  private final long[] ipv4Starts;
+
   /// @param value is called with the first address of each range
   public AddressRanges(Collection<Network> networks, Function<Rdata, T> value) {
     SortedSet<byte[]> borders = new TreeSet<>(ORDER);
@@ -34,6 +37,15 @@ public final class AddressRanges<T> {
     }
     starts = borders.toArray(byte[][]::new);
     values = borders.stream().map(Rdata::of).map(value).toList();
+    ipv4Starts =
+        borders.stream().filter(it -> it.length == 4).mapToLong(AddressRanges::number).toArray();
+  }
+
+  private static long number(byte[] ipv4) {
+    return (ipv4[0] & 0xffL) << 24
+        | (ipv4[1] & 0xff) << 16
+        | (ipv4[2] & 0xff) << 8
+        | ipv4[3] & 0xff;
   }
 
   /// Adds 1 to the prefix. After the last network, the result wraps around to the first address.
@@ -51,7 +63,10 @@ public final class AddressRanges<T> {
 
   /// @param address 4 or 16 octets
   public T at(byte[] address) {
-    int found = Arrays.binarySearch(starts, address, ORDER);
+    int found =
+        address.length == 4
+            ? Arrays.binarySearch(ipv4Starts, number(address))
+            : Arrays.binarySearch(starts, address, ORDER);
     return values.get(found >= 0 ? found : -found - 2);
   }
 }
