@@ -474,7 +474,7 @@ DriftHasConditions == "drift has conditions" \notin Without
 \* The selection takes this step.
 IsTaken(step) == step \notin Without
 
-\* An undo passes even if its backends are dead.
+\* An operator's undo passes even if its backends are dead.
 UndoNeverWaits == "undo never waits" \notin Without
 
 -----------------------------------------------------------------------------

@@ -19,7 +19,9 @@ ASSUME Without \subseteq
       "whole pool is kept", "static pins", "static is listed",
       "partial return counts", "manual repeat is rejected",
       "revert takes back", "reverted is recent", "reverted is unchanged",
-      "wildcard is older", "wildcard stays" }
+      "wildcard is older", "wildcard stays",
+      "gate keeps working", "gate checks wildcard",
+      "carried is spared", "only first is spared", "sparing ends" }
 
 \* The rollback of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -130,4 +132,19 @@ WildcardIsOlder == "wildcard is older" \notin Without
 
 \* The wildcard has not left the files itself.
 WildcardStays == "wildcard stays" \notin Without
+
+\* The abort by a gate leaves a name whose earlier backends are dead.
+GateKeepsWorking == "gate keeps working" \notin Without
+
+\* That includes a new name whose clients would return to a dead wildcard.
+GateChecksWildcard == "gate checks wildcard" \notin Without
+
+\* Cleanup spares a plan with a value that later plans still carry.
+CarriedIsSpared == "carried is spared" \notin Without
+
+\* It spares only the first plan with that value.
+OnlyFirstIsSpared == "only first is spared" \notin Without
+
+\* It spares that plan for a week.
+SparingEnds == "sparing ends" \notin Without
 =============================================================================

@@ -555,9 +555,9 @@ RollBack(p) ==
                                                !.banned = {<<n, Done(p, n).A>> : n \in wrong} \ (Own \X {Start})]
     /\ UNCHANGED worldVars
 
-(* The gate fails, or an operator aborts the rollout.  The names return to *)
-(* the desired states in their copies, and get the answers that the        *)
-(* present facts allow.                                                    *)
+(* An operator aborts the rollout.  The names return to the desired states *)
+(* in their copies, and get the answers that the present facts allow.      *)
+(* GateAborts.tla has the further rule for the abort by a gate.            *)
 AbortRollOut ==
     /\ "abort" \in Disturbances /\ Disturb /\ rollOut.phase = "running"
     /\ Write([n \in {n \in DOMAIN rollOut.copies \ frozen : UndoNeverWaits \/ ~IsDead(n, rollOut.copies[n])} |->

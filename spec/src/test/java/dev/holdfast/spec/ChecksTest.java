@@ -123,6 +123,8 @@ class ChecksTest {
             "PartialReturns",
             "ManualRepeats",
             "Reverts",
+            "GateAborts",
+            "CarriedValues",
             "Wanted",
             "Verdicts",
             "Policies",

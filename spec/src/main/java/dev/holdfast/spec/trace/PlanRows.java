@@ -165,7 +165,9 @@ final class PlanRows {
     known.plans.values().forEach(plan -> concerned.addAll(rows.zonesOf(plan.contents.keySet())));
     boolean oneFloor =
         concerned.stream().map(name -> known.zone(name).floor).distinct().count() <= 1;
-    if (oneFloor) {
+    if (event.after().flag("spares_plan_of_source", false)) {
+      cleanAsLogged(event, cleaned, gone, "a cleanup that spares the plan of a source");
+    } else if (oneFloor) {
       rows.add(event, "CleanUp", !cleaned.isEmpty() || !gone.isEmpty(), refusing(event, List.of()))
           .with("keep", event.arguments().number("keep_newest"))
           .with("expired", expired)

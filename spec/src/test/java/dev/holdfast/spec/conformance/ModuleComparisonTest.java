@@ -44,6 +44,8 @@ class ModuleComparisonTest {
     "NameOrder_delegation, EnactPlan",
     "ManualRepeats,       EnactPlan",
     "Reverts,             Retire",
+    "GateAborts,          ReportGate AbortRollOut",
+    "CarriedValues,       EnactPlan",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(

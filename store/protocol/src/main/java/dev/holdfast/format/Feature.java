@@ -190,7 +190,12 @@ public enum Feature {
   SNAPSHOT_CRCS(9),
 
   /// A version of plan files has the SOA record of its zone file, and the zone takes its edits.
-  FILE_SOAS(9);
+  FILE_SOAS(9),
+  /// The abort by a gate leaves a name whose earlier backends are dead while its present ones work.
+  WORKING_ABORTS(9),
+  /// Cleanup spares the first plan with a value that is still to come, so that the rollback of that
+  /// plan can reject the value.
+  CARRIED_VALUES(9);
 
   private final int format;
 

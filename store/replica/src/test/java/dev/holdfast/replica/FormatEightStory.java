@@ -74,6 +74,9 @@ final class FormatEightStory {
     if (story.has(Feature.REVERTED_NAMES)) {
       revertBelowWildcard();
     }
+    if (story.has(Feature.CARRIED_VALUES)) {
+      cleanUpOfACarriedValue();
+    }
     callerWithoutTheRole();
     submit(
         new Command.RollBack(
@@ -170,6 +173,18 @@ final class FormatEightStory {
             numbered("apps", 3, new Offer.Move(Extent.PLANNED, List.of(), List.of(added)))));
     assertThat(((Outcome.Retired) submit(new Command.Retire("apps", ZONE))).names())
         .containsExactly(added);
+  }
+
+  private void cleanUpOfACarriedValue() {
+    DomainName waiting = name("carried");
+    submit(new Command.JoinSource("", "carrier", files()));
+    Command.SealPlan first = staged(numbered("carrier", 1, SAME_NAMES), 1, waiting);
+    submit(first);
+    submit(staged(numbered("carrier", 2, SAME_NAMES), 1, waiting));
+    var cleanUp =
+        (Outcome.CleanedUp) submit(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty()));
+    assertThat(cleanUp.spared())
+        .contains(new Outcome.SparedPlan(first.generation(), Outcome.Spared.WANTED));
   }
 
   private void forgetting() {

@@ -3,6 +3,7 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.legacy.Pools;
@@ -17,6 +18,9 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.FailurePolicy;
@@ -70,6 +74,9 @@ final class VerdictsStory {
     deadAnswer();
     inheritedPools();
     forgetting();
+    if (story.has(Feature.WORKING_ABORTS)) {
+      abortWithDeadBackends();
+    }
   }
 
   /// The name fails over three times, so its history drops one of them.
@@ -139,6 +146,22 @@ final class VerdictsStory {
     long before = revision;
     submit(new Command.Refresh(List.of(), List.of(check(9))));
     assertThat(revision).isGreaterThan(before);
+  }
+
+  private void abortWithDeadBackends() {
+    DomainName moved = name("moved");
+    report(PLANNER, revision, false);
+    enact(plan(true, pooled(moved, FailurePolicy.STANDARD, 1)));
+    RollOutPolicy policy =
+        new RollOutPolicy(List.of(100), Duration.ofMinutes(1), Gate.http("http://127.0.0.1/"));
+    submit(new Command.SetRollOutPolicy(ZONE, Optional.of(policy)));
+    enact(plan(true, pooled(moved, FailurePolicy.STANDARD, 3)));
+    long step = revision;
+    report(PLANNER, revision, false, 1);
+    GateAnswer failure = new GateAnswer(GateAnswer.Verdict.FAILED, "503", FormatLog.START);
+    var abort =
+        (Outcome.RollOutMoved) story.submit(new Command.ReportGate(ZONE, step, failure)).outcome();
+    assertThat(abort.notRestored()).isOne();
   }
 
   private void report(String planner, long checkedAfter, boolean isTentative, Integer... down) {

@@ -29,6 +29,8 @@ public final class Counterparts {
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
       case "PartialReturns" -> new PartialReturnsMachine(constants);
+      case "GateAborts" -> new GateAbortsMachine();
+      case "CarriedValues" -> new CarriedValuesMachine();
       case "ManualRepeats" -> new ManualRepeatsMachine(constants);
       case "Reverts" -> new RevertsMachine();
       case "Repairs" -> new RepairsMachine();

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
       "Rolls back the running rollout of a zone, and holds the zone's plans.",
       "Names that were changed manually meanwhile stay as they are. The exit code is 1 if an"
           + " operator's freeze or never-empty keeps a name from being restored. Remove the"
-          + " cause, and repeat the command."
+          + " cause, and repeat the command.",
+      "Unlike a failing gate, the command also restores a name whose earlier backends are dead."
     },
     footer = {
       "  holdfast rollout abort eu.example. --reason 'the new load balancer drops requests'"

@@ -138,11 +138,14 @@ final class RollOutText {
       lines.add(
           line(
               "Still new",
-              "%s, because of a freeze or never-empty: %s%s"
+              "%s, because of a freeze, never-empty or dead earlier backends: %s%s"
                   .formatted(
                       names(rollOut.getLiveCount()),
                       String.join(", ", rollOut.getNotRestoredList()),
                       rollOut.getLiveCount() > rollOut.getNotRestoredCount() ? ", ..." : "")));
+      lines.add(
+          " ".repeat(11)
+              + "Remove the cause, and run 'holdfast rollout abort' before you resume. That command restores dead backends too.");
     }
   }
 

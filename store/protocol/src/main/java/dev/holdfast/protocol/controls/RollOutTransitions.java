@@ -105,7 +105,8 @@ public final class RollOutTransitions {
     Instant dueAt = rollOut.dueAt(policy);
     boolean isDue = !answer.askedAt().isBefore(dueAt) && !state.clock().isBefore(dueAt);
     return switch (answer.verdict()) {
-      case FAILED -> abort(state, zone, rollOut, change);
+      case FAILED ->
+          abort(state, zone, rollOut, new Writer.Abort(state.has(Feature.WORKING_ABORTS)), change);
       case PASSED ->
           isDue ? pass(state, zone, rollOut, change) : moved(state, zone, rollOut, false);
       case UNCLEAR -> moved(state, zone, rollOut, false);
@@ -164,6 +165,7 @@ public final class RollOutTransitions {
   }
 
   /// An abort can be repeated while some endpoints are not restored, for example after an unfreeze.
+  /// An operator may know better than the health checks, so this abort restores dead backends too.
   public static Transition abortRollOut(State state, Command.AbortRollOut command, Change change) {
     Optional<Zone> found = state.zones().find(command.zone());
     Optional<RollOut> rollOut =
@@ -172,23 +174,31 @@ public final class RollOutTransitions {
             .filter(it -> it.id() == command.rollOut())
             .filter(it -> it.isRunning() || it.isAborted() && !it.copies().isEmpty());
     return rollOut.isPresent()
-        ? abort(state, found.orElseThrow(), rollOut.get(), change)
+        ? abort(state, found.orElseThrow(), rollOut.get(), new Writer.Abort(false), change)
         : notIn(state, command.zone(), RollOut.Phase.RUNNING);
   }
 
   /// Restores the copies under a new generation, so that no late enactor can undo that. Each
   /// endpoint is restored by itself: a frozen one must not keep the others wrong.
-  private static Transition abort(State state, Zone zone, RollOut rollOut, Change change) {
+  private static Transition abort(
+      State state, Zone zone, RollOut rollOut, Writer.Abort writer, Change change) {
     State restored = state.drawingGeneration();
     long generation = restored.lastGeneration();
     List<Event> events = new ArrayList<>();
     SortedTable<DomainName, RollOut.Copy> left = rollOut.copies();
     for (int round = 0; round < RESTORE_ROUNDS && !left.isEmpty(); round++) {
       LiveWriter.Result written =
-          restore(restored, zone.name(), left, Command.Mode.INDEPENDENT, change);
+          restore(restored, zone.name(), left, writer, Command.Mode.INDEPENDENT, change);
       if (written.enacted() == 0 && state.has(Feature.DEFINITIONS)) {
         // New names with a common parent give way to a wildcard only together.
-        written = restore(restored, zone.name(), left, Command.Mode.ATOMIC, change);
+        written =
+            restore(
+                restored,
+                zone.name(),
+                withoutDead(left, written),
+                writer,
+                Command.Mode.ATOMIC,
+                change);
       }
       if (written.enacted() == 0) {
         break;
@@ -214,16 +224,26 @@ public final class RollOutTransitions {
     return new Transition(aborted.state(), aborted.outcome(), events);
   }
 
+  private static Map<DomainName, RollOut.Copy> withoutDead(
+      Map<DomainName, RollOut.Copy> copies, LiveWriter.Result attempt) {
+    SortedMap<DomainName, RollOut.Copy> rest = new TreeMap<>(copies);
+    attempt.refusals().stream()
+        .filter(Refusal.DeadAnswer.class::isInstance)
+        .forEach(it -> rest.remove(it.endpoint().orElseThrow().plain()));
+    return rest;
+  }
+
   private static LiveWriter.Result restore(
       State state,
       DomainName apex,
       Map<DomainName, RollOut.Copy> copies,
+      Writer.Abort writer,
       Command.Mode mode,
       Change change) {
     SequencedMap<DomainName, Edit> earlier = new LinkedHashMap<>();
     copies.forEach((owner, copy) ->
         earlier.put(state.zones().nameIn(apex, owner), new Edit(copy.wanted(), copy.pools())));
-    return Undo.restore(state, new Writer.Abort(), earlier, mode, OverrideUse.none(), change);
+    return Undo.restore(state, writer, earlier, mode, OverrideUse.none(), change);
   }
 
   private static SortedTable<DomainName, RollOut.Copy> notRestored(

@@ -26,7 +26,8 @@ import java.util.Optional;
 ///
 /// Live contents and histories are stored by value, so deleting a plan changes no answer and no
 /// rollback. Cleanup keeps the plans that enactors still have to read: the newest plan of an
-/// endpoint where it is not live yet, and plans that an external provider holds or has claimed.
+/// endpoint where it is not live yet, and plans that an external provider holds or has claimed. It
+/// also keeps a plan with [CarriedValues], which its rollback would have to reject.
 public final class CleanUpTransitions {
 
   private static final int SAMPLED = 200;
@@ -45,6 +46,9 @@ public final class CleanUpTransitions {
       Optional<Outcome.Spared> need =
           plan instanceof Plan.Sealed sealed
               ? neededFor(state, names, coverage, sealed)
+                  .or(() ->
+                      Optional.of(Outcome.Spared.WANTED)
+                          .filter(_ -> CarriedValues.beginIn(state, sealed)))
               : Optional.empty();
       if (need.isPresent()) {
         spared.add(new Outcome.SparedPlan(plan.generation(), need.get()));

@@ -57,6 +57,11 @@ public final class PlanEdits {
     return alike.size() == 1 ? all : new PlanEdits(state, all.ofOneChange());
   }
 
+  /// The edits of a plan without those of its predecessors, which are costly to find.
+  static PlanEdits alone(State state, Plan plan) {
+    return new PlanEdits(state, List.of(plan));
+  }
+
   private static boolean wasSealed(Plan plan) {
     return plan instanceof Plan.Sealed
         || plan instanceof Plan.Cleaned it && it.sealedAt().isPresent();

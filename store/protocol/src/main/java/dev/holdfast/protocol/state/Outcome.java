@@ -449,7 +449,8 @@ public sealed interface Outcome {
     /// Some endpoint could be rolled back to it.
     @Stored(2)
     IN_HISTORY,
-    /// It is the newest plan for some endpoint and not live there yet.
+    /// It is the newest plan for some endpoint and not live there yet, or the first with a value
+    /// that is still to come.
     @Stored(3)
     WANTED
   }

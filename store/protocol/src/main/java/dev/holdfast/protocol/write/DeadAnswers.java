@@ -36,14 +36,15 @@ final class DeadAnswers {
     this.next = next;
   }
 
-  static Optional<Refusal> refusal(Zones zones, Answers answers, NameState name, Wanted wanted) {
+  /// @param wanted after the edit, by the name or by the wildcard that answers for it then
+  /// @param next the answer to `wanted`
+  static Optional<Refusal> refusal(
+      Zones zones, Answers answers, NameState name, Wanted wanted, Answer next) {
     NameState before = AliasResolver.answeringUntilEdit(zones, name);
     if (before.contents().isEmpty()) {
       return Optional.empty();
     }
-    DeadAnswers edit =
-        new DeadAnswers(
-            before, answers.refreshed(before).facts(), answers.edited(name, wanted, _ -> true));
+    DeadAnswers edit = new DeadAnswers(before, answers.refreshed(before).facts(), next);
     for (RecordType type : name.wanted().differing(wanted)) {
       List<Rdata> dead =
           edit.next

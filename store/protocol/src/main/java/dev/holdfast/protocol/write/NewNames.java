@@ -28,6 +28,10 @@ public final class NewNames {
 
   /// The records of the wildcard that would answer for the name if it did not exist.
   public static Optional<RecordSets> wildcardOver(NameState name, long plan) {
+    return wildcard(name, plan).map(NameState::contents);
+  }
+
+  static Optional<NameState> wildcard(NameState name, long plan) {
     Zone zone = name.zone().orElseThrow();
     DomainName owner = name.owner();
     for (int labels = owner.labelCount() - 1;
@@ -36,7 +40,7 @@ public final class NewNames {
       DomainName above = owner.ancestor(labels);
       NameState wildcard = zone.at(above.wildcard());
       if (isOlder(wildcard, plan)) {
-        return Optional.of(wildcard.contents());
+        return Optional.of(wildcard);
       }
       if (isOlder(zone.at(above), plan)) {
         break;

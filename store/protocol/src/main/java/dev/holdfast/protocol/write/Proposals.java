@@ -237,17 +237,29 @@ final class Proposals {
             .count();
   }
 
-  /// A plan also waits at a name while it would turn a working answer into a dead one.
+  /// A plan also waits at a name while it would turn a working answer into a dead one, and the
+  /// abort by a gate leaves such a name.
   Optional<Refusal> dead(Proposal proposal) {
     NameState name = proposal.update().before();
-    Live next = proposal.update().after().live();
+    Wanted next = proposal.update().after().live().wanted();
+    boolean isCautiousAbort = writer instanceof Writer.Abort it && it.keepsWorkingAnswers();
+    if (isCautiousAbort && next.isEmpty()) {
+      return NewNames.wildcard(name, generation)
+          .flatMap(it ->
+              DeadAnswers.refusal(
+                  state.zones(), answers(), name, it.wanted(), answers().refreshed(it)));
+    }
     boolean isJudged =
-        state.has(Feature.WORKING_ANSWERS)
-            && writer instanceof Writer.OfPlan
+        (isCautiousAbort || state.has(Feature.WORKING_ANSWERS) && writer instanceof Writer.OfPlan)
             && !proposal.holds()
             && !next.definition().equals(name.definition());
     return isJudged
-        ? DeadAnswers.refusal(state.zones(), answers(), name, next.wanted())
+        ? DeadAnswers.refusal(
+            state.zones(),
+            answers(),
+            name,
+            next,
+            answers().edited(name, next, isCautiousAbort ? trusted(name, next, true) : _ -> true))
         : Optional.empty();
   }
 

@@ -13,6 +13,7 @@ public final class Undo {
 
   /// Gives names what they wanted before. Their answers follow the present health and drains. An
   /// undo takes no budget, waits for no stage or check, and has `never-empty` as its only guard.
+  /// Only the abort by a gate is refused where it would turn a working answer into a dead one.
   ///
   /// @param drawn a state whose last generation is new, so that the fence refuses every late
   ///   enactor

@@ -49,8 +49,11 @@ public sealed interface Writer {
   /// A rollback. It only restores contents that the guards have let through before.
   record RollBack() implements Writer {}
 
-  /// The abort of a rollout. A failing gate causes it, so nobody is there to grant an override.
-  record Abort() implements Writer {}
+  /// The abort of a rollout. A failing gate can cause it, so nobody may be there to grant an
+  /// override.
+  ///
+  /// @param keepsWorkingAnswers whether it leaves the names at which it would restore dead backends
+  record Abort(boolean keepsWorkingAnswers) implements Writer {}
 
   /// The nodes, when answers follow the facts.
   record Refresh() implements Writer {}

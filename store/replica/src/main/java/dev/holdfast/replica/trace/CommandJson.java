@@ -236,7 +236,10 @@ final class CommandJson {
           frozen(changed);
         }
       }
-      case Command.CleanUp _ -> cleaned();
+      case Command.CleanUp _ -> {
+        cleaned();
+        spared();
+      }
       case Command.AbandonPlan abandon -> plan(abandon.generation());
       case Command.ClaimEnactment claim -> claimed(claim.target(), claim.generation());
       case Command.ReportEnactment report -> reported(report.target(), report.endpoints());
@@ -304,6 +307,23 @@ final class CommandJson {
 
   private static boolean isCleaned(Event event) {
     return event instanceof Event.PlanChanged(Plan.Cleaned _);
+  }
+
+  /// Cleanup has a reason to spare the plans of sources that `Store.tla` does not know.
+  private void spared() throws IOException {
+    if (outcome instanceof Outcome.CleanedUp cleanUp
+        && cleanUp.spared().stream()
+            .anyMatch(it ->
+                it.because() == Outcome.Spared.WANTED
+                    && after
+                        .plans()
+                        .find(it.generation())
+                        .orElseThrow()
+                        .origin()
+                        .sourceFiles()
+                        .isPresent())) {
+      json.name("spares_plan_of_source").value(true);
+    }
   }
 
   private void cleaned() throws IOException {

@@ -18,7 +18,8 @@
 ///   and `figure`.
 /// - `after` has `revision`, `last_generation`; changed `endpoints` with `generation`, `content`
 ///   and `history`; changed `overrides`; deleted names that were `forgotten`, if any; by command
-///   `plan`, `contents`, `cleaned`, `zone`, `frozen`, `held`, `claimed_until`.
+///   `plan`, `contents`, `cleaned`, `spares_plan_of_source`, `zone`, `frozen`, `held`,
+///   `claimed_until`.
 /// - `after` has `derived` if the store has selected or merged the records, and each endpoint then
 ///   has `changed_by`. An endpoint has `fence` if that differs from its generation.
 /// - In `start`, each endpoint has `changed_by`, and an override for enactors has the plans in

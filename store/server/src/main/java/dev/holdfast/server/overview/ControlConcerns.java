@@ -101,7 +101,10 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                 "%s restored%s. %s%s"
                     .formatted(
                         Concerns.counted(end.endpoints(), "name was", "names were"),
-                        left == 0 ? "" : ", and %d could not be".formatted(left),
+                        left == 0
+                            ? ""
+                            : ", and %d could not be, because of a freeze, never-empty or dead earlier backends"
+                                .formatted(left),
                         Concerns.by(end.by()),
                         gate(rollOut)))
             .setNextStep(

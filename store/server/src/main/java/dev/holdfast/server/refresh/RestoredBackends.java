@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The warnings about dead and unchecked backends that a rollback or an abort restores. An edit
-/// would wait for such backends, but an undo never waits.
+/// would wait for such backends, but the undo of an operator never waits.
 public final class RestoredBackends {
   private static final int LISTED = 10;
 
