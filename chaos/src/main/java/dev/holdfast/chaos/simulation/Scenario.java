@@ -9,12 +9,6 @@ import java.util.Map;
 /// @param <S> the situations that its runs count
 public interface Scenario<S> {
 
-  /// A situation that a series of runs must contain.
-  interface Counted {
-    /// A description in the plural.
-    String words();
-  }
-
   /// The run of one seed.
   interface Play<S> {
     /// @throws dev.holdfast.chaos.simulation.judge.BreachException if a property does not hold

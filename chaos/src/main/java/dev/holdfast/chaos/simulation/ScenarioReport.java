@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
+import dev.holdfast.chaos.simulation.engine.Counted;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// @param seeds how many were run
 /// @param took the real time
-public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
+public record ScenarioReport<S extends Enum<S> & Counted>(
     Scenario<S> scenario,
     long firstSeed,
     long seeds,
@@ -44,7 +45,7 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
   /// Runs one seed at a time.
   ///
   /// @param progress receives the result so far after every run
-  public static <S extends Enum<S> & Scenario.Counted> ScenarioReport<S> run(
+  public static <S extends Enum<S> & Counted> ScenarioReport<S> run(
       Scenario<S> scenario, SimulationOptions options, Consumer<ScenarioReport<S>> progress) {
     long begunNanos = System.nanoTime();
     Map<S, Long> counts = new EnumMap<>(scenario.situations());
@@ -90,12 +91,9 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
   }
 
   public String text() {
-    StringBuilder text =
-        new StringBuilder(
-            "Seeds from %d on: %s.%nThese runs contained:%n".formatted(firstSeed, summary()));
-    counts.forEach(
-        (situation, count) -> text.append("  %,14d  %s%n".formatted(count, situation.words())));
-    return text + breach.map(this::eventLog).orElse("No property was broken.%n".formatted());
+    return "Seeds from %d on: %s.%n".formatted(firstSeed, summary())
+        + SimulationReport.text(counts)
+        + breach.map(this::eventLog).orElse("No property was broken.%n".formatted());
   }
 
   public String json() {

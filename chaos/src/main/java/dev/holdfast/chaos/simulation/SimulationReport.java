@@ -1,9 +1,11 @@
 package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
+import dev.holdfast.chaos.simulation.engine.Counted;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// The result of many runs.
@@ -53,15 +55,30 @@ public record SimulationReport(
   public String text() {
     StringBuilder text = new StringBuilder();
     text.append("Seeds from %d on: %s.%n".formatted(firstSeed, summary()));
-    text.append("These runs contained:%n".formatted());
-    tally
-        .all()
-        .forEach((what, count) -> text.append("  %,14d  %s%n".formatted(count, what.words())));
+    text.append(text(tally.all()));
     text.append(
         failure
             .map(it -> "%n".formatted() + it.text())
             .orElseGet(() -> "No promise was broken.%n".formatted()));
     return text.toString();
+  }
+
+  /// The counts of a series of runs. Each exemption has its name and its reason.
+  static <C extends Enum<C> & Counted> String text(Map<C, Long> counts) {
+    StringBuilder situations = new StringBuilder("These runs contained:%n".formatted());
+    StringBuilder exemptions = new StringBuilder();
+    counts.forEach((what, count) -> {
+      if (what.isExemption()) {
+        exemptions.append(
+            "  %,14d  %s (%s)%n%20s%s%n"
+                .formatted(count, what.words(), key(what), "", what.reason()));
+      } else {
+        situations.append("  %,14d  %s%n".formatted(count, what.words()));
+      }
+    });
+    return exemptions.isEmpty()
+        ? situations.toString()
+        : "%sThe checks accepted these exemptions:%n%s".formatted(situations, exemptions);
   }
 
   public String json() {

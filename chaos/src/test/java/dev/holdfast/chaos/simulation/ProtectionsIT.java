@@ -3,10 +3,12 @@ package dev.holdfast.chaos.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.simulation.protections.Protections;
+import dev.holdfast.chaos.simulation.protections.RareExemptionsTest;
 import dev.holdfast.chaos.simulation.protections.Situation;
 import dev.holdfast.testing.TestSize;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,6 +18,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// bugs.
 @ExtendWith(QuietAgents.class)
 class ProtectionsIT {
+
+  /// The exemptions that only a few of these runs use. Rarer ones have scripts.
+  private static final Set<Situation> RARE =
+      Set.of(
+          Situation.SILENT_VOTER,
+          Situation.WEIGHT_KEPT,
+          Situation.DEAD_EDIT_OF_OPERATOR,
+          Situation.EMPTIED_BY_CLOSING,
+          Situation.ALIAS_FROZEN,
+          Situation.STATIC_GIVEN_BACK,
+          Situation.ABORT_KEEPS_OVERRIDDEN);
 
   @Test
   void theSameSeedsGiveTheSameRuns() {
@@ -36,9 +49,12 @@ class ProtectionsIT {
       ofUndo.counts().forEach((situation, count) -> counts.merge(situation, count, Long::sum));
     }
 
+    counts.keySet().removeAll(RareExemptionsTest.EXEMPTIONS);
     assertThat(counts)
         .allSatisfy((situation, count) ->
-            assertThat(count).as(situation.words()).isGreaterThan(report.seeds() / 20));
+            assertThat(count)
+                .as("%s: %s", situation, situation.words())
+                .isGreaterThan(RARE.contains(situation) ? 0 : report.seeds() / 20));
   }
 
   private static ScenarioReport<Situation> simulate(long first, long seeds) {

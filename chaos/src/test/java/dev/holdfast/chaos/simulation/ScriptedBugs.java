@@ -84,7 +84,7 @@ final class ScriptedBugs {
         of(
             "aReturnMayWaitBehindThePlanOfAPerson",
             "progress",
-            edit(JUDGES + "LimitJudge.java", "&& !waitsForPerson.test(owner)", "")),
+            edit(JUDGES + "LimitJudge.java", "waitsForPerson.test(owner)", "false")),
         of(
             "anAnswerFromTwoPoolsKeepsNoDeadAddressOfThePoolThatItLeaves",
             "fail-over",

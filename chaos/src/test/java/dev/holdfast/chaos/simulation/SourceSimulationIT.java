@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.chaos.simulation.sources.RareDeliveriesTest;
 import dev.holdfast.chaos.simulation.sources.Situation;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import dev.holdfast.testing.TestSize;
@@ -26,9 +27,8 @@ class SourceSimulationIT {
   void noPropertyIsBrokenAndEverySituationOccurs() {
     Map<Situation, Long> counts = simulate(TestSize.choose(1_000, 10_000)).counts();
 
-    // A way back to a dropped commit is too rare for this, and has a script in RareDeliveriesTest.
-    assertThat(EnumSet.complementOf(EnumSet.of(Situation.BACK_TO_DROPPED)))
-        .allSatisfy(it -> assertThat(counts.get(it)).as(it.words()).isPositive());
+    assertThat(EnumSet.complementOf(EnumSet.copyOf(RareDeliveriesTest.EXEMPTIONS)))
+        .allSatisfy(it -> assertThat(counts.get(it)).as("%s: %s", it, it.words()).isPositive());
   }
 
   private static ScenarioReport<Situation> simulate(long seeds) {

@@ -100,6 +100,24 @@ final class UndoBugs {
             edit(REJECTED, "|| rest.isEmpty()", "|| true"),
             "undo"),
         of(
+            "aFailingGateRestoresNoDeadBackends",
+            edit(
+                PROTOCOL + "protocol/controls/RollOutTransitions.java",
+                "state.has(Feature.WORKING_ABORTS)",
+                "false"),
+            "fail-over"),
+        of(
+            "aFailingGateSendsNoClientToADeadWildcard",
+            edit(WRITE + "Proposals.java", "isCautiousAbort && next.isEmpty()", "false"),
+            "fail-over"),
+        of(
+            "aRollBackAfterCleanUpKeepsOutWhatLaterPlansCarry",
+            edit(
+                PROTOCOL + "protocol/plans/CarriedValues.java",
+                "state.has(Feature.CARRIED_VALUES)",
+                "false"),
+            "undo"),
+        of(
             "theAbortOfACorrectionBringsNoRolledBackValue",
             edit(UNDO + "RollOutCopies.java", "copies != rollOut.copies()", "false"),
             "containment"));

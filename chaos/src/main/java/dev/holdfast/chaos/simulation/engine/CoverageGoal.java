@@ -1,7 +1,8 @@
 package dev.holdfast.chaos.simulation.engine;
 
-/// Events that must occur in a series of runs: a simulation without faults proves nothing.
-public enum CoverageGoal {
+/// Events that must occur in a series of runs, because a simulation without faults proves nothing,
+/// and all exemptions of the judges.
+public enum CoverageGoal implements Counted {
   NODE_KILLED("nodes killed"),
   POWER_CUT("power cuts"),
   NODE_PAUSED("nodes paused"),
@@ -25,7 +26,6 @@ public enum CoverageGoal {
   RESTARTED_FROM_SNAPSHOT("restarts from a snapshot"),
   REQUEST_SENT_AGAIN("requests sent again"),
   REQUEST_REPEATED("repeated requests answered from memory"),
-  REQUEST_FORGOTTEN("repeated requests refused because their replies were forgotten"),
   REQUEST_GIVEN_UP("requests given up"),
   COMMAND_ACCEPTED("commands accepted"),
   COMMAND_REFUSED("commands refused"),
@@ -59,21 +59,66 @@ public enum CoverageGoal {
   ANSWER_REFRESHED("answers that followed health or drains"),
   PLANNER_RESTARTED("restarts of planners"),
   PROPOSAL_REFUSED("proposals of planners that the store refused"),
-  DRIFT_HELD_BACK("names that a freeze or guard held back until it was lifted"),
-  DRIFT_BY_HAND("names that kept a manual change"),
   READ_CONFIRMED("reads confirmed by a majority"),
   DNS_ANSWER("DNS answers"),
   STATE_COMPARED("state checksums compared"),
-  CONVERGED("runs that converged with a quorum alone");
+  CONVERGED("runs that converged with a quorum alone"),
+
+  // The exemptions.
+  EMPTIED_BY_OVERRIDE(
+      "names that lost their last address under an override",
+      "An operator has lifted never-empty, or may delete the zone."),
+  CHANGED_IN_FREEZE(
+      "changes of names under the freeze of a rollback",
+      "That freeze stops only plans, imports and retirements."),
+  SETS_LEFT_BY_PLAN(
+      "record sets that an enacted plan left as they were",
+      "The plan of a planner keeps manual changes."),
+  REMOVAL_UNCOUNTED(
+      "removed addresses that velocity did not count",
+      "A rollback and the replacement of an only address remove no capacity."),
+  REQUEST_FORGOTTEN(
+      "repeated requests refused because their replies were forgotten",
+      "The store keeps a reply only for a limited time."),
+  DRIFT_HELD_BACK(
+      "names at which a plan waited at rest",
+      "A freeze, a guard or a rollback makes the store refuse that plan."),
+  DRIFT_BY_HAND(
+      "names that kept a manual change",
+      "The change may be newer than the last change of the files."),
+  DRIFT_NOT_PROPOSED(
+      "names for which a planner had no plan at rest",
+      "The store has refused its proposal, and the drift lists the name."),
+  UNAUDITED_REPEAT(
+      "refused requests without an audit entry", "A request with the same id has one already."),
+  UNAUDITED_REPORT(
+      "reports and refreshes without an audit entry", "They change no answer and no health state."),
+  UNAUDITED_OFFER(
+      "joins and offers of planners without an audit entry",
+      "They neither go back to older files nor take a name from the files."),
+  UNAUDITED_WAIT(
+      "waits of enactors and results of gates without an audit entry",
+      "They are repeated every second, and decide nothing.");
 
   private final String words;
+  private final String reason;
 
   CoverageGoal(String words) {
-    this.words = words;
+    this(words, "");
   }
 
-  /// A description in the plural.
+  CoverageGoal(String words, String reason) {
+    this.words = words;
+    this.reason = reason;
+  }
+
+  @Override
   public String words() {
     return words;
+  }
+
+  @Override
+  public String reason() {
+    return reason;
   }
 }

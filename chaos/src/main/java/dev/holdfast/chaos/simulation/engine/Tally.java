@@ -4,10 +4,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Counts events by kind.
-public final class Tally {
+public final class Tally implements Counter<CoverageGoal> {
 
   private final long[] counts = new long[CoverageGoal.values().length];
 
+  @Override
   public void count(CoverageGoal what) {
     count(what, 1);
   }

@@ -424,6 +424,10 @@ public final class AsWantedOrListed implements CommandListener {
           .equals(Optional.of(Drift.Cause.CHANGED_BY_HAND))) {
         tally.count(CoverageGoal.DRIFT_BY_HAND);
       }
+      if (takenIn.keySet().stream()
+          .anyMatch(it -> listed(state, it, owner).equals(Optional.of(Drift.Cause.NOT_PROPOSED)))) {
+        tally.count(CoverageGoal.DRIFT_NOT_PROPOSED);
+      }
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.simulation.judge;
 
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -21,6 +23,12 @@ final class AuditComplete implements Promise {
 
   private static final Set<String> OF_KNOWN_IDS =
       Set.of(Rule.REQUEST_ID_REUSED, Rule.REQUEST_FORGOTTEN);
+
+  private final Tally tally;
+
+  AuditComplete(Tally tally) {
+    this.tally = tally;
+  }
 
   @Override
   public void judge(State before, Request request, Step step) {
@@ -45,10 +53,11 @@ final class AuditComplete implements Promise {
     if (step.reply().revision() != after.revision()) {
       throw broken("the reply to a request of %s has another revision", request);
     }
-    if (!isOfKnownId(step)
-        && !isRoutine(step.reply().outcome())
-        && !isRoutineOfSources(before, step)
-        && !waitsForRollOut(request, step.reply().outcome(), more)) {
+    if (!tally.exempts(CoverageGoal.UNAUDITED_REPEAT, isOfKnownId(step))
+        && !tally.exempts(CoverageGoal.UNAUDITED_REPORT, isRoutine(step.reply().outcome()))
+        && !tally.exempts(CoverageGoal.UNAUDITED_OFFER, isRoutineOfSources(before, step))
+        && !tally.exempts(
+            CoverageGoal.UNAUDITED_WAIT, waitsForRollOut(request, step.reply().outcome(), more))) {
       judgeEntry(before, request, after, refused);
     }
   }

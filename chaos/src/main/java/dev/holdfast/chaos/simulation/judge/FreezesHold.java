@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.simulation.judge;
 
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
@@ -15,6 +17,12 @@ import java.util.Set;
 /// answer. The freeze of a rollback stops only plans, imports and retirements.
 final class FreezesHold implements Promise {
   private final Set<DomainName> ofRollBacks = new HashSet<>();
+
+  private final Tally tally;
+
+  FreezesHold(Tally tally) {
+    this.tally = tally;
+  }
 
   @Override
   public void judge(State before, Request request, Step step) {
@@ -46,11 +54,8 @@ final class FreezesHold implements Promise {
     for (Zone zone : before.zones().all()) {
       zone.endpoints()
           .forEach((owner, endpoint) -> {
-            boolean frozen =
-                freezes.store().isPresent()
-                    || freezes.zones().containsKey(zone.name())
-                    || freezes.endpoints().containsKey(owner)
-                        && !passesFreeze(request.command(), owner);
+            boolean isZoneFrozen =
+                freezes.store().isPresent() || freezes.zones().containsKey(zone.name());
             boolean same =
                 step.state()
                     .zones()
@@ -58,7 +63,12 @@ final class FreezesHold implements Promise {
                     .flatMap(now -> now.endpoint(owner))
                     .map(now -> now.live().equals(endpoint.live()))
                     .orElse(endpoint.isRetired());
-            if (frozen && !same) {
+            if (!same
+                && (isZoneFrozen
+                    || freezes.endpoints().containsKey(owner)
+                        && !tally.exempts(
+                            CoverageGoal.CHANGED_IN_FREEZE,
+                            passesFreeze(request.command(), owner)))) {
               throw new BreachException(
                   "freezes hold",
                   "%s is frozen and was changed by %s"

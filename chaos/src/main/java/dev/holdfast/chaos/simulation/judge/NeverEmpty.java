@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.simulation.judge;
 
+import dev.holdfast.chaos.simulation.engine.Counter;
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
@@ -18,33 +20,36 @@ import java.util.function.BiPredicate;
 /// DNS answers before and after.
 public final class NeverEmpty implements Promise {
 
-  /// Decides whether a step may take the last address of a name without an override.
-  public interface Excuse {
-    boolean covers(State before, Step step, DomainName name);
-  }
-
   private static final String GUARD = "never-empty";
 
   private final List<DomainName> names;
   private final BiPredicate<Zones, DomainName> hasAddress;
-  private final Excuse excuse;
+  private final BiPredicate<Step, DomainName> isExempt;
+  private final Counter<CoverageGoal> counter;
   private final Map<DomainName, TreeSet<Long>> emptied = new HashMap<>();
 
   /// @param names all names that are queried
-  NeverEmpty(List<DomainName> names) {
-    this(names, Answers::hasAddress, (_, _, _) -> false);
+  NeverEmpty(List<DomainName> names, Counter<CoverageGoal> counter) {
+    this(names, Answers::hasAddress, (_, _) -> false, counter);
   }
 
   private NeverEmpty(
-      List<DomainName> names, BiPredicate<Zones, DomainName> hasAddress, Excuse excuse) {
+      List<DomainName> names,
+      BiPredicate<Zones, DomainName> hasAddress,
+      BiPredicate<Step, DomainName> isExempt,
+      Counter<CoverageGoal> counter) {
     this.names = names;
     this.hasAddress = hasAddress;
-    this.excuse = excuse;
+    this.isExempt = isExempt;
+    this.counter = counter;
   }
 
   /// For names whose CNAMEs may lead to another zone or out of the store.
-  public static NeverEmpty acrossZones(List<DomainName> names, Excuse excuse) {
-    return new NeverEmpty(names, Answers::leadsToAddress, excuse);
+  ///
+  /// @param isExempt whether a step may take the last address of a name without an override
+  public static NeverEmpty acrossZones(
+      List<DomainName> names, BiPredicate<Step, DomainName> isExempt) {
+    return new NeverEmpty(names, Answers::leadsToAddress, isExempt, _ -> {});
   }
 
   @Override
@@ -55,8 +60,10 @@ public final class NeverEmpty implements Promise {
     }
     for (DomainName name : names) {
       if (!hasAddress.test(now, name) && hasAddress.test(before.zones(), name)) {
-        if (!excuse.covers(before, step, name)
-            && !isPermitted(before, step.state(), request.command(), name)) {
+        if (!isExempt.test(step, name)
+            && !counter.exempts(
+                CoverageGoal.EMPTIED_BY_OVERRIDE,
+                isPermitted(before, step.state(), request.command(), name))) {
           throw new BreachException(
               "never empty",
               "%s answers no more, by %s of %s"

@@ -61,19 +61,19 @@ public final class ReferenceReplica implements ClusterListener {
     this.state = State.EMPTY.with(rules);
     this.tally = tally;
     this.listeners = listeners;
-    this.neverEmpty = new NeverEmpty(names);
+    this.neverEmpty = new NeverEmpty(names, tally);
     this.promises =
         List.of(
             new ForwardOnly(),
             neverEmpty,
             new CleanUpCannotHurt(),
-            new WholePlans(),
-            new FreezesHold(),
-            new VelocityHolds(guarded),
+            new WholePlans(tally),
+            new FreezesHold(tally),
+            new VelocityHolds(guarded, tally),
             new LimitsHold(),
             new RollBacksUndo(),
             new ZonesApart(),
-            new AuditComplete());
+            new AuditComplete(tally));
     this.copies = new ReplicasAgree(names, this, neverEmpty, tally);
   }
 

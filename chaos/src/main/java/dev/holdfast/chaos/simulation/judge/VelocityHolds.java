@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.simulation.judge;
 
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
@@ -37,7 +39,10 @@ final class VelocityHolds implements Promise {
 
   private final DomainName guarded;
 
-  VelocityHolds(DomainName guarded) {
+  private final Tally tally;
+
+  VelocityHolds(DomainName guarded, Tally tally) {
+    this.tally = tally;
     this.guarded = guarded;
   }
 
@@ -65,12 +70,16 @@ final class VelocityHolds implements Promise {
     }
     Set<Rdata> held = addresses(name.contents());
     Set<Rdata> kept = addresses(next.contents());
+    int gone = command instanceof Command.RollBack ? 0 : removed(held, kept);
+    tally.count(
+        CoverageGoal.REMOVAL_UNCOUNTED,
+        held.stream().filter(it -> !kept.contains(it)).count() - gone);
     if (command instanceof Command.RollBack) {
       takeBack(name.owner(), removed(kept, held));
       return;
     }
     followDeletions(command, name, next.contents(), after.clock(), limit);
-    int gone = removed(held, kept);
+
     if (gone > 0) {
       judge(name.owner(), held.size(), gone, limit, after.clock());
     }

@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.simulation.judge;
 
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
@@ -16,6 +18,12 @@ import java.util.Optional;
 /// Enacting a plan makes exactly its contents live; an atomic enactment does so at all names or at
 /// none.
 final class WholePlans implements Promise {
+
+  private final Tally tally;
+
+  WholePlans(Tally tally) {
+    this.tally = tally;
+  }
 
   @Override
   public void judge(State before, Request request, Step step) {
@@ -50,16 +58,18 @@ final class WholePlans implements Promise {
 
   /// A planner's plan may leave record sets as they are. [AsWantedOrListed] checks that these were
   /// changed manually.
-  private static boolean says(Plan.Sealed plan, NameState was, Live live) {
+  private boolean says(Plan.Sealed plan, NameState was, Live live) {
     RecordSets planned = plan.contents().endpoints().get(was.owner());
     RecordSets wanted = Answers.unimpaired(live.wanted());
     return live.fence() == plan.generation()
         && (wanted.equals(planned)
-            || plan.origin().isPlanner()
-                && wanted.asList().stream()
-                    .allMatch(set ->
-                        planned.asList().contains(set)
-                            || Answers.unimpaired(was.wanted()).asList().contains(set)));
+            || tally.exempts(
+                CoverageGoal.SETS_LEFT_BY_PLAN,
+                plan.origin().isPlanner()
+                    && wanted.asList().stream()
+                        .allMatch(set ->
+                            planned.asList().contains(set)
+                                || Answers.unimpaired(was.wanted()).asList().contains(set))));
   }
 
   private static Optional<Live> live(State state, DomainName owner) {

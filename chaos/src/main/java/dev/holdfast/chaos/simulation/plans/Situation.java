@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.simulation.plans;
 
-import dev.holdfast.chaos.simulation.Scenario;
+import dev.holdfast.chaos.simulation.engine.Counted;
 
 /// What a series of runs must contain.
-public enum Situation implements Scenario.Counted {
+public enum Situation implements Counted {
   ATOMIC_PLAN_LIVE("atomic plans that went live"),
   PART_REFUSED("refused parts of atomic plans"),
   ATOMIC_PLAN_OVERTAKEN("atomic plans that a newer write has overtaken"),

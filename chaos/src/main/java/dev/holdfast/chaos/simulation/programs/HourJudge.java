@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.programs;
 
+import dev.holdfast.chaos.simulation.engine.Counter;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.protocol.Protocol;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /// Judges the updates of one hour, at whose beginning both budgets are full. It measures damage by
 /// comparing the values of the lasting names with those at that beginning.
@@ -28,14 +28,14 @@ final class HourJudge {
   private final Zones beginning;
   private final Set<DomainName> lasting;
   private final boolean isCalm;
-  private final Consumer<Situation> counter;
+  private final Counter<Situation> counter;
   private final Set<DomainName> damaged = new TreeSet<>();
   private int largestSize;
   private int moves;
   private int endedServices;
 
   /// @param isCalm whether no faulty script runs
-  HourJudge(State state, List<DomainName> lasting, boolean isCalm, Consumer<Situation> counter) {
+  HourJudge(State state, List<DomainName> lasting, boolean isCalm, Counter<Situation> counter) {
     this.beginning = state.zones();
     this.lasting = Set.copyOf(lasting);
     this.isCalm = isCalm;
@@ -44,7 +44,7 @@ final class HourJudge {
   }
 
   void accepted(Update update, State after) {
-    counter.accept(update.purpose());
+    counter.count(update.purpose());
     moves += update.purpose() == Situation.MOVE ? 1 : 0;
     endedServices += update.purpose() == Situation.ENDED_SERVICE ? 1 : 0;
     new Command.Branch(update.puts(), update.deletions())
@@ -66,10 +66,10 @@ final class HourJudge {
           "containment", "more names have lost values than both budgets allow: " + damaged);
     }
     if (changes(after) > share) {
-      counter.accept(Situation.OVERDRAWN);
+      counter.count(Situation.OVERDRAWN);
     }
     if (changes(after) >= share && ALWAYS_PASSING.contains(update.purpose())) {
-      counter.accept(Situation.ROUTINE_WITHOUT_BUDGET);
+      counter.count(Situation.ROUTINE_WITHOUT_BUDGET);
     }
   }
 
@@ -80,7 +80,9 @@ final class HourJudge {
                 live.find(set.type()).filter(it -> it.rdata().equals(set.rdata())).isPresent());
     // A name that looks like a challenge is one once it has no address.
     if (isIntact
-        || (owner.beginsWith("_acme-challenge.") && !beginning.contents(owner).has(RecordType.A))) {
+        || counter.exempts(
+            Situation.CHALLENGE_LOST,
+            owner.beginsWith("_acme-challenge.") && !beginning.contents(owner).has(RecordType.A))) {
       damaged.remove(owner);
     } else {
       damaged.add(owner);
@@ -93,10 +95,10 @@ final class HourJudge {
     }
     if (refusals.getFirst() instanceof Refusal.GuardBroken broken) {
       if (broken.violation() instanceof Guard.Violation.OverBudget over) {
-        counter.accept(Situation.REFUSED_FOR_NOW);
+        counter.count(Situation.REFUSED_FOR_NOW);
         judgeAdvice(update, state.at(over.fitsAt()), broken, true);
       } else if (broken.violation() instanceof Guard.Violation.TooManyChanged) {
-        counter.accept(Situation.REFUSED_FOR_GOOD);
+        counter.count(Situation.REFUSED_FOR_GOOD);
         judgeAdvice(update, state.at(state.clock().plus(Duration.ofDays(30))), broken, false);
       }
     }
@@ -123,7 +125,7 @@ final class HourJudge {
     if (!isCalm) {
       return;
     }
-    counter.accept(Situation.CALM_HOUR);
+    counter.count(Situation.CALM_HOUR);
     if (changes(state) != moves + endedServices || deletions(state) != endedServices) {
       throw new BreachException(
           changes(state) < moves + endedServices ? "containment" : "routine",

@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.simulation.programs;
 
-import dev.holdfast.chaos.simulation.Scenario;
+import dev.holdfast.chaos.simulation.engine.Counted;
 
-/// What a series of runs must contain.
-public enum Situation implements Scenario.Counted {
+/// What a series of runs must contain, and all exemptions of the judges.
+public enum Situation implements Counted {
   CHALLENGE("updates of an ACME client"),
   LEASE("updates of a DHCP server"),
   DELETED_FOR_TTL("record sets that Terraform has deleted"),
@@ -18,16 +18,32 @@ public enum Situation implements Scenario.Counted {
       "challenges, leases, returns and new services while the budget was used up"),
   OVERDRAWN("updates after which the budget was overdrawn"),
   SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),
-  CALM_HOUR("hours without a faulty script");
+  CALM_HOUR("hours without a faulty script"),
+
+  // The exemptions.
+  CHALLENGE_LOST(
+      "values lost at the names of ACME challenges",
+      "A challenge without an address serves no client.");
 
   private final String words;
+  private final String reason;
 
   Situation(String words) {
+    this(words, "");
+  }
+
+  Situation(String words, String reason) {
     this.words = words;
+    this.reason = reason;
   }
 
   @Override
   public String words() {
     return words;
+  }
+
+  @Override
+  public String reason() {
+    return reason;
   }
 }

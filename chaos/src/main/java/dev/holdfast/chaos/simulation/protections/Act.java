@@ -92,6 +92,11 @@ record Act(
     return outcome instanceof Outcome.RollOutMoved moved && moved.phase() == RollOut.Phase.ABORTED;
   }
 
+  /// Whether a failing gate aborts a rollout, so that no person has decided that.
+  boolean isAbortByGate() {
+    return isAbort() && command instanceof Command.ReportGate;
+  }
+
   boolean isUndo() {
     return isAbort() || command instanceof Command.RollBack;
   }

@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class CauseJudge {
   private record Known(Optional<Boolean> isDown, World.Drained drained) {}
 
   /// @param awaited the checks without a fresh health state, if a drain may be waiting for them
-  private record Inputs(List<Known> values, GuardSettings guards, List<Probe> awaited) {}
+  private record Inputs(List<Known> values, List<Probe> awaited) {}
 
   private final World world;
 
@@ -66,7 +66,7 @@ final class CauseJudge {
         });
     boolean hasDrain = values.stream().anyMatch(it -> it.drained != World.Drained.NO);
     probes.removeIf(probe -> !hasDrain || world.ballots().isFresh(owner, probe));
-    return new Inputs(values, world.guards(owner), probes);
+    return new Inputs(values, probes);
   }
 
   void judge(Act act) {
@@ -77,7 +77,7 @@ final class CauseJudge {
         settled.remove(owner);
       } else if (name.pooled().keySet().stream().anyMatch(type -> !name.answersAs(was, type))) {
         Inputs earlier = settled.remove(owner);
-        if (earlier != null) {
+        if (!world.exempts(Situation.CHANGED_WHILE_BUSY, earlier == null)) {
           judgeChange(act.after(), was, name, earlier);
         }
       }
@@ -97,53 +97,61 @@ final class CauseJudge {
 
   private void judgeChange(View view, View.Name was, View.Name name, Inputs earlier) {
     Inputs present = inputs(view, name);
-    if (isOnlyDrainedMore(earlier.values, present.values)
-        && present.awaited.containsAll(earlier.awaited)) {
-      judgeDrain(was, name);
+    if (IntStream.range(0, earlier.values.size())
+        .anyMatch(
+            i -> earlier.values.get(i).drained.compareTo(present.values.get(i).drained) < 0)) {
+      name.pooled().keySet().forEach(type -> judgeDrain(was, name, type, earlier, present));
     }
-    if (!present.values.equals(earlier.values) || !present.awaited.containsAll(earlier.awaited)) {
+    if (!present.values.equals(earlier.values)) {
       world.count(Situation.CHANGED_BY_FACTS);
-    } else if (!present.guards.equals(earlier.guards) || endsWait(view, was, name)) {
-      world.count(Situation.CHANGED_AFTER_WAIT);
-    } else {
+    } else if (!world.exempts(Situation.CHANGED_AFTER_WAIT, endsWait(view, was, name, false))
+        && !world.exempts(
+            Situation.CHANGED_BY_FRESH_STATE, !present.awaited.containsAll(earlier.awaited))
+        && !world.exempts(
+            Situation.CHANGED_BY_OVERRIDE,
+            liftsMinAddresses(name.owner()) && endsWait(view, was, name, true))) {
       throw Property.STEADINESS.broken(
           "an answer changes without a cause", was, name, present.values);
     }
   }
 
-  /// Whether nothing has happened but the start of drains without force.
-  private static boolean isOnlyDrainedMore(List<Known> earlier, List<Known> present) {
-    return !earlier.equals(present)
-        && IntStream.range(0, earlier.size())
-            .allMatch(i ->
-                earlier.get(i).isDown.equals(present.get(i).isDown)
-                    && earlier.get(i).drained.compareTo(present.get(i).drained) <= 0
-                    && present.get(i).drained != World.Drained.FORCED);
+  /// Whether anything else has happened than the start of drains.
+  private static boolean hasOtherCause(Inputs earlier, Inputs present) {
+    return !present.awaited.containsAll(earlier.awaited)
+        || IntStream.range(0, earlier.values.size())
+            .anyMatch(i ->
+                !earlier.values.get(i).isDown.equals(present.values.get(i).isDown)
+                    || earlier.values.get(i).drained.compareTo(present.values.get(i).drained) > 0);
   }
 
   /// A drain moves no client from a working value to one that only a stale health state calls
-  /// healthy. The record's default answer is the last resort, whatever is known of it.
-  private void judgeDrain(View.Name was, View.Name name) {
+  /// healthy.
+  private void judgeDrain(
+      View.Name was, View.Name name, RecordType type, Inputs earlier, Inputs present) {
     DomainName owner = name.owner();
-    name.pooled()
-        .forEach((type, record) -> {
-          for (Stated.Client client : Stated.Client.values()) {
-            boolean hasWorked =
-                was.answer(type, client).stream()
-                    .anyMatch(value -> !world.isFoundDown(owner, record.probe(value)));
-            if (hasWorked
-                && !wouldLeaveAnyway(owner, record, was.answer(type, client))
-                && name.answer(type, client).stream()
-                    .allMatch(value ->
-                        !was.answer(type).contains(value)
-                            && !value.equals(record.own())
-                            && !keptOut.get(owner).contains(value)
-                            && !world.ballots().isFresh(owner, record.probe(value)))) {
-              throw Property.FAIL_OVER.broken(
-                  "a drain moves clients because of a stale health state", was, name);
-            }
-          }
-        });
+    Stated.Pooled record = name.pooled().get(type);
+    for (Stated.Client client : Stated.Client.values()) {
+      SortedSet<String> left = was.answer(type, client);
+      SortedSet<String> answer = name.answer(type, client);
+      if (left.stream().anyMatch(value -> !world.isFoundDown(owner, record.probe(value)))
+          && answer.stream()
+              .noneMatch(value ->
+                  was.answer(type).contains(value)
+                      || world.ballots().isFresh(owner, record.probe(value)))
+          && !world.exempts(Situation.STALE_MOVE_TO_DEFAULT, answer.contains(record.own()))
+          && !world.exempts(
+              Situation.STALE_MOVE_FORCED,
+              present.values.stream().anyMatch(it -> it.drained == World.Drained.FORCED))
+          && !world.exempts(Situation.STALE_MOVE_WITH_OTHER_CAUSE, hasOtherCause(earlier, present))
+          && !world.exempts(
+              Situation.STALE_MOVE_FROM_WEAK_POOL, wouldLeaveAnyway(owner, record, left))
+          && !world.exempts(
+              Situation.STALE_MOVE_TO_UNDRAINED,
+              answer.stream().anyMatch(keptOut.get(owner)::contains))) {
+        throw Property.FAIL_OVER.broken(
+            "a drain moves clients because of a stale health state", was, name);
+      }
+    }
   }
 
   /// Whether less than half of the answer's pool works, so that the clients would leave it if there
@@ -159,13 +167,15 @@ final class CauseJudge {
                 < 0);
   }
 
+  private boolean liftsMinAddresses(DomainName owner) {
+    return world.guards(owner).minAddresses().isPresent()
+        && world.hasOverride(MinAddresses.RULE, owner);
+  }
+
   /// A guard only keeps values, so the end of its wait adds none. Only `min-addresses` keeps
   /// working ones.
-  private boolean endsWait(View view, View.Name was, View.Name name) {
+  private boolean endsWait(View view, View.Name was, View.Name name, boolean mayLoseWorking) {
     DomainName owner = name.owner();
-    boolean mayLoseWorking =
-        world.guards(owner).minAddresses().isPresent()
-            && world.hasOverride(MinAddresses.RULE, owner);
     return name.pooled().entrySet().stream()
         .allMatch(it -> {
           SortedSet<String> earlier = was.answer(it.getKey());

@@ -40,6 +40,7 @@ final class Chronicle {
   private final Map<Long, List<DomainName>> staged = new HashMap<>();
   private final SortedMap<Long, Sealed> plans = new TreeMap<>();
   private final Set<Long> deleted = new HashSet<>();
+  private final Set<Long> abandoned = new HashSet<>();
   private final Map<Slot, List<Edit>> edits = new HashMap<>();
   private int count;
 
@@ -58,6 +59,10 @@ final class Chronicle {
       plans.put(
           seal.generation(),
           new Sealed(act.plan().orElseThrow(), staged.get(seal.generation()), count));
+    }
+    if (act.outcome() instanceof Outcome.PlanAbandoned(long generation)
+        && !deleted.contains(generation)) {
+      abandoned.add(generation);
     }
     plans.keySet().stream().filter(act::deletes).forEach(deleted::add);
     for (Slot slot : act.editedSlots()) {
@@ -86,6 +91,18 @@ final class Chronicle {
 
   boolean isDeleted(Act.Submitted plan) {
     return deleted.contains(plan.generation());
+  }
+
+  boolean isAbandoned(Act.Submitted plan) {
+    return abandoned.contains(plan.generation());
+  }
+
+  /// Whether an earlier plan of a planner from other files has had the same value already.
+  boolean isRepeated(Act.Submitted plan, Slot slot) {
+    return plans.headMap(plan.generation()).values().stream()
+        .filter(it ->
+            !it.plan.isManual() && !it.plan.isSameChangeAs(plan) && it.names.contains(slot.owner()))
+        .anyMatch(it -> slot.in(it.plan.files()).equals(slot.in(plan.files())));
   }
 
   /// Whether a plan directly follows `earlier` with the same entries, and nothing else has edited

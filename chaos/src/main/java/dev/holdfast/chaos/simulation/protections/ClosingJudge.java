@@ -73,16 +73,16 @@ final class ClosingJudge {
   /// The permission lasts. Guards on removals can keep addresses in spite of it, and a CNAME that
   /// would lose its addresses too needs the permission as well.
   void judgeRest(View view) {
-    if (!Catalogue.ZONES.stream()
-        .allMatch(zone -> world.mayFailClosed(zone) && world.guards(zone).velocity().isEmpty())) {
-      return;
-    }
+    boolean mayClose =
+        Catalogue.ZONES.stream()
+            .allMatch(zone -> world.mayFailClosed(zone) && world.guards(zone).velocity().isEmpty());
     for (View.Name name : view.names().values()) {
       name.pooled()
           .forEach((type, record) -> {
             if (asksToClose(name, record)
-                && !world.isFrozen(name.owner())
-                && name.answer(type).stream().anyMatch(record.members()::contains)) {
+                && name.answer(type).stream().anyMatch(record.members()::contains)
+                && !world.exempts(Situation.KEPT_OPEN, !mayClose)
+                && !world.exempts(Situation.EXCUSED_BY_FREEZE, world.isFrozen(name.owner()))) {
               throw Property.FAIL_OVER.broken(
                   "a record does not fail closed although it may", name);
             }

@@ -7,12 +7,13 @@ import dev.holdfast.record.RecordType;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A plan does not turn a working answer into one that is known to be dead, unless an override lets
-/// it. Nothing else waits for that reason.
+/// No edit turns a working answer into one that is known to be dead, and nothing else waits for
+/// that reason.
 final class DeadEditJudge {
+  private record Value(RecordType type, String text) {}
+
   private static final List<RecordType> TYPES =
       List.of(RecordType.A, RecordType.AAAA, RecordType.CNAME);
 
@@ -28,50 +29,57 @@ final class DeadEditJudge {
         judgeWait(act, refusal.endpoint().orElseThrow());
       }
     }
-    for (DomainName owner : act.isEnactment() ? act.edited() : List.<DomainName>of()) {
-      if (act.editedTypes(owner).stream()
-          .filter(TYPES::contains)
-          .anyMatch(type -> kills(act, owner, type))) {
-        if (act.overrides().stream().noneMatch(id -> world.lifts(id, Guards.DEAD_ANSWER, owner))) {
-          throw Property.FAIL_OVER.broken(
-              "an edit turns a working answer into a dead one",
-              act.before().source(owner),
-              act.after().at(owner),
-              world.dead());
-        }
-        world.count(Situation.DEAD_EDIT_OVERRIDDEN);
+    for (Slot slot : act.retired().isEmpty() ? act.editedSlots() : List.<Slot>of()) {
+      if (TYPES.contains(slot.type())) {
+        Stream.of(Stated.Client.values())
+            .forEach(client -> judge(act, slot.owner(), slot.type(), client));
       }
     }
   }
 
-  private boolean kills(Act act, DomainName owner, RecordType type) {
+  private void judge(Act act, DomainName owner, RecordType type, Stated.Client client) {
     View.Name was = act.before().source(owner);
-    View.Name name = act.after().at(owner);
-    if (act.before().at(owner).wanted().isEmpty() && name.probes().isEmpty()) {
-      // The checks of a wildcard do not apply to a new name that has none.
-      return false;
+    View.Name name = act.isAbort() ? act.after().source(owner) : act.after().at(owner);
+    SortedSet<String> answer = name.answer(type, client);
+    // The clients of a new type have used the other types so far.
+    List<Value> working =
+        (was.answer(type).isEmpty() && !answer.isEmpty() ? TYPES : List.of(type))
+            .stream()
+                .flatMap(it -> was.answer(it, client).stream().map(text -> new Value(it, text)))
+                .filter(it -> !world.isFoundDown(act.before(), was, it.type, it.text))
+                .toList();
+    if (working.isEmpty()
+        || !answer.stream().allMatch(text -> isDead(act, was, name, new Value(type, text)))
+        || answer.isEmpty() && !name.pooled().containsKey(type)) {
+      return;
     }
-    // A value that becomes static is as dead as its last check has found it.
-    Predicate<String> wasDead = value -> world.isFoundDown(act.before(), was, type, value);
-    Predicate<String> isDead =
-        name.wanted().get(type) instanceof Stated.Fixed
-            ? wasDead.and(
-                value -> was.pooled().containsKey(type) || was.answer(type).contains(value))
-            : value -> world.isFoundDown(act.before(), name, type, value);
-    for (Stated.Client client : Stated.Client.values()) {
-      SortedSet<String> answer = name.answer(type, client);
-      // A value without a check that the edit keeps, and finds dead, has been dead before.
-      boolean hasWorked =
-          was.answer(type, client).stream()
-              .anyMatch(value ->
-                  !wasDead.test(value) && (hasVerdict(was, type, value) || !isDead.test(value)));
-      if (hasWorked
-          && answer.stream().allMatch(isDead)
-          && (!answer.isEmpty() || name.pooled().containsKey(type))) {
-        return true;
-      }
+    boolean isCheckedElsewhere =
+        act.before().at(owner).wanted().isEmpty() && name.probes().isEmpty()
+            || name.wanted().get(type) instanceof Stated.Fixed
+                && !was.pooled().containsKey(type)
+                && !was.answer(type).containsAll(answer);
+    if (!world.exempts(Situation.DEAD_EDIT_OF_OPERATOR, !act.isEnactment() && !act.isAbortByGate())
+        && !world.exempts(
+            Situation.DEAD_EDIT_OVERRIDDEN,
+            act.overrides().stream().anyMatch(id -> world.lifts(id, Guards.DEAD_ANSWER, owner)))
+        && !world.exempts(Situation.DEAD_STATIC_VALUES, isCheckedElsewhere)
+        && !world.exempts(
+            Situation.DEAD_BEFORE_EDIT,
+            working.stream()
+                .allMatch(
+                    it -> !hasVerdict(was, it.type, it.text) && isDead(act, was, name, it)))) {
+      throw Property.FAIL_OVER.broken(
+          "an edit turns a working answer into a dead one", was, name, world.dead());
     }
-    return false;
+  }
+
+  /// A value that becomes static is as dead as its last check has found it. An abort may also
+  /// restore the checks at the target of an ALIAS.
+  private boolean isDead(Act act, View.Name was, View.Name name, Value value) {
+    return name.wanted().get(value.type) instanceof Stated.Fixed
+        ? world.isFoundDown(act.before(), was, value.type, value.text)
+        : world.isFoundDown(act.before(), name, value.type, value.text)
+            && (!act.isAbort() || world.isFoundDown(act.after(), name, value.type, value.text));
   }
 
   private boolean hasVerdict(View.Name name, RecordType type, String value) {

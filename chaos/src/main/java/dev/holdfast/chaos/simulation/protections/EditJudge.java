@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Each command changes only the record sets that it is meant for, and an undo restores all that it
 /// is meant for. Health, drains and lookups never change the desired state.
@@ -190,6 +192,7 @@ final class EditJudge {
     } else if (hadAnswer && !world.stages(zone).isEmpty() && !act.isReturn(slot.owner())) {
       staged.putIfAbsent(slot, slot.in(act.before()));
       if (act.overrides().stream().anyMatch(id -> world.lifts(id, RollOutPolicy.RULE, zone))) {
+        world.count(Situation.ABORT_KEEPS_OVERRIDDEN);
         staged.keySet().removeIf(it -> it.owner().equals(slot.owner()));
       }
     }
@@ -210,14 +213,42 @@ final class EditJudge {
             .allMatch(family -> undone.apply(new Slot(owner, family)).isEmpty());
   }
 
+  /// Whether the earlier desired state of a name, or the wildcard that would answer for it, has a
+  /// value that has been found dead.
+  private boolean wouldRestoreDead(Act act, DomainName owner) {
+    for (Map<Slot, Optional<Stated>> copies : List.of(staged, orEarlier)) {
+      Map<RecordType, Stated> earlier = new HashMap<>();
+      Slot.at(owner)
+          .forEach(slot ->
+              copies
+                  .getOrDefault(slot, staged.getOrDefault(slot, slot.in(act.before())))
+                  .ifPresent(it -> earlier.put(slot.type(), it)));
+      if (Stream.of(act.before(), act.after())
+          .anyMatch(view ->
+              DeadEditJudge.hasDeadValue(
+                  world,
+                  view,
+                  owner,
+                  earlier.isEmpty() ? view.at(Catalogue.WILDCARD).wanted() : earlier))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private void judgeAbort(Act act) {
     staged.forEach((slot, earlier) -> {
       if (slot.owner().isWithin(act.zone())
           && !earlier.equals(slot.in(act.after()))
           && !slot.in(act.after()).equals(orEarlier.get(slot))
-          && !world.isFrozen(slot.owner())
-          && !wouldLoseAddresses(
-              act, slot.owner(), it -> staged.getOrDefault(it, it.in(act.before())))) {
+          && !world.exempts(Situation.UNDO_FROZEN, world.isFrozen(slot.owner()))
+          && !world.exempts(
+              Situation.UNDO_KEEPS_ADDRESS,
+              wouldLoseAddresses(
+                  act, slot.owner(), it -> staged.getOrDefault(it, it.in(act.before()))))
+          && !world.exempts(
+              Situation.ABORT_KEEPS_WORKING,
+              act.isAbortByGate() && wouldRestoreDead(act, slot.owner()))) {
         throw Property.CONTAINMENT.broken(
             "an abort leaves a change of its rollout",
             act.after().at(slot.owner()),
@@ -238,25 +269,19 @@ final class EditJudge {
 
   /// Whether the last edit is the plan's own, was carried by a later plan while this one waited, or
   /// comes from a direct predecessor that the plan has only repeated.
-  private boolean mustRestore(long generation, Slot slot, View view) {
+  private boolean isOfPlan(long generation, Slot slot) {
     long author = planned.get(slot).generation;
     Chronicle.Sealed plan = chronicle.plans().get(generation);
     if (author == generation) {
       return true;
     }
-    if (plan == null || chronicle.isDeleted(plan.plan()) || !plan.names().contains(slot.owner())) {
+    if (plan == null || !plan.names().contains(slot.owner())) {
       return false;
     }
     if (author < generation) {
-      // A plan that would overwrite what its predecessor has left alone is a change of its own.
-      return chronicle.onlyRepeats(plan, author)
-          && plan.slots().stream()
-              .allMatch(it ->
-                  view.at(it.owner()).fence() < author
-                      || it.in(view).equals(it.in(plan.plan().files())));
+      return !chronicle.isDeleted(plan.plan()) && chronicle.onlyRepeats(plan, author);
     }
-    return !plan.plan().isManual()
-        && !slot.in(plan.plan().atOpening()).equals(slot.in(plan.plan().files()))
+    return !slot.in(plan.plan().atOpening()).equals(slot.in(plan.plan().files()))
         && chronicle.edits(slot).stream()
             .skip(1)
             .limit(1)
@@ -267,23 +292,53 @@ final class EditJudge {
         && chronicle.isStatedUpTo(plan, slot, author);
   }
 
-  /// A rollback changes all its names or none, so one frozen name excuses it.
+  /// Why the rollback of a plan may leave an edit that another plan has made for it.
+  private Optional<Situation> whyLeft(long generation, Slot slot, View view) {
+    long author = planned.get(slot).generation;
+    Chronicle.Sealed plan = chronicle.plans().get(generation);
+    if (author == generation) {
+      return Optional.empty();
+    }
+    if (author < generation) {
+      return Optional.of(Situation.REPEAT_WITH_OWN_CHANGE)
+          .filter(_ ->
+              plan.slots().stream()
+                  .anyMatch(it ->
+                      view.at(it.owner()).fence() >= author
+                          && !it.in(view).equals(it.in(plan.plan().files()))));
+    }
+    return plan.plan().isManual()
+        ? Optional.of(Situation.CARRIED_FOR_PERSON)
+        : Optional.of(Situation.CARRIED_FOR_DELETED_PLAN)
+            .filter(_ -> chronicle.isDeleted(plan.plan()));
+  }
+
   private void judgeRollBack(Act act, Command.RollBack back, long generation) {
-    List<Slot> slots =
-        planned.keySet().stream()
-            .filter(slot -> mustRestore(generation, slot, act.before()) && back.covers(slot.type()))
-            .toList();
+    List<Slot> slots = new ArrayList<>();
+    planned.forEach((slot, edit) -> {
+      if (back.covers(slot.type()) && isOfPlan(generation, slot)) {
+        Optional<Situation> exemption = whyLeft(generation, slot, act.before());
+        if (exemption.isEmpty()) {
+          slots.add(slot);
+        } else if (!edit.replaced.equals(slot.in(act.after()))) {
+          world.count(exemption.get());
+        }
+      }
+    });
     if (slots.isEmpty()
-        || act.outcome().refusals().stream()
-            .flatMap(it -> it.endpoint().stream())
-            .anyMatch(world::isFrozen)) {
+        || world.exempts(
+            Situation.UNDO_FROZEN,
+            act.outcome().refusals().stream()
+                .flatMap(it -> it.endpoint().stream())
+                .anyMatch(world::isFrozen))) {
       return;
     }
     Function<Slot, Optional<Stated>> undone =
         it -> slots.contains(it) ? planned.get(it).replaced : it.in(act.before());
     for (Slot slot : slots) {
-      if (!wouldLoseAddresses(act, slot.owner(), undone)
-          && !planned.get(slot).replaced.equals(slot.in(act.after()))) {
+      if (!planned.get(slot).replaced.equals(slot.in(act.after()))
+          && !world.exempts(
+              Situation.UNDO_KEEPS_ADDRESS, wouldLoseAddresses(act, slot.owner(), undone))) {
         throw Property.CONTAINMENT.broken(
             "a rollback leaves a change of its plan",
             act.outcome(),

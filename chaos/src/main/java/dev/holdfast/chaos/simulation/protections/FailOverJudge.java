@@ -75,10 +75,16 @@ final class FailOverJudge {
   private void judgeCapacity(Act act, View.Name was, View.Name name) {
     DomainName owner = name.owner();
     GuardSettings guards = world.guards(owner);
-    if (!(act.command() instanceof Command.Refresh)
-        || guards.velocity().isEmpty()
-        || world.hasOverride(Velocity.RULE, owner)
-        || !Catalogue.FAMILIES.stream().allMatch(family -> onlyShrinks(was, name, family))) {
+    if (!(act.command() instanceof Command.Refresh) || guards.velocity().isEmpty()) {
+      shrinkage.remove(owner);
+      return;
+    }
+    Optional<Situation> exemption = whyUnguarded(was, name);
+    if (exemption.isPresent()) {
+      long gone = was.addresses().stream().filter(it -> !name.addresses().contains(it)).count();
+      if (100 * gone > (long) guards.maxRemovalPercent().orElseThrow() * was.addresses().size()) {
+        world.count(exemption.get());
+      }
       shrinkage.remove(owner);
       return;
     }
@@ -94,17 +100,36 @@ final class FailOverJudge {
     }
   }
 
-  private static boolean onlyShrinks(View.Name was, View.Name name, RecordType family) {
-    return Stream.of(Stated.Client.values())
-        .allMatch(client -> {
-          SortedSet<String> earlier = was.answer(family, client);
-          return earlier.equals(name.answer(family, client))
-              || earlier.containsAll(name.answer(family, client))
-                  && name.wanted().get(family) instanceof Stated.Pooled record
-                  && !(record.policy() == Stated.Policy.FALLBACK
-                      && name.answer(family, client).equals(Set.of(record.own())))
-                  && record.pools().stream().anyMatch(pool -> pool.containsAll(earlier));
-        });
+  private Optional<Situation> whyUnguarded(View.Name was, View.Name name) {
+    return Catalogue.FAMILIES.stream()
+        .flatMap(family ->
+            Stream.of(Stated.Client.values())
+                .flatMap(client ->
+                    whyUnguarded(
+                        was.answer(family, client),
+                        name.answer(family, client),
+                        name.wanted().get(family))
+                        .stream()))
+        .findFirst()
+        .or(() ->
+            Optional.of(Situation.REMOVAL_OVERRIDDEN)
+                .filter(_ -> world.hasOverride(Velocity.RULE, name.owner())));
+  }
+
+  private static Optional<Situation> whyUnguarded(
+      Set<String> earlier, Set<String> answer, Stated stated) {
+    if (earlier.equals(answer)) {
+      return Optional.empty();
+    }
+    if (!(stated instanceof Stated.Pooled record)) {
+      return Optional.of(Situation.REMOVAL_AT_ALIAS);
+    }
+    if (!earlier.containsAll(answer)
+        || record.policy() == Stated.Policy.FALLBACK && answer.equals(Set.of(record.own()))) {
+      return Optional.of(Situation.REMOVAL_BY_MOVE);
+    }
+    return Optional.of(Situation.REMOVAL_FROM_SEVERAL_POOLS)
+        .filter(_ -> record.pools().stream().noneMatch(pool -> pool.containsAll(earlier)));
   }
 
   private void noteLosses(View.Name was, View.Name name) {
@@ -114,9 +139,7 @@ final class FailOverJudge {
     gone.forEach(address -> known.add(new Loss(world.now(), address)));
   }
 
-  /// At rest, each health state that a name uses is the truth. The only excuses are that no planner
-  /// checks the zone, that blind planners are the majority, or that a silent planner still has its
-  /// vote.
+  /// At rest, each health state that a name uses is the truth.
   ///
   /// @param running the planners that check backends
   void judgeKnowledge(View view, List<Reporter> running) {
@@ -154,6 +177,13 @@ final class FailOverJudge {
           "answers rest on a wrong health state", zone, probe, truth, count);
     }
     world.count(Situation.EXCUSED_BY_PLANNERS);
+    if (!world.exempts(Situation.NO_PLANNER, voters.isEmpty())) {
+      votes.keySet().retainAll(voters);
+      world.count(
+          verdict.equals(Optional.of(Ballots.majority(votes)))
+              ? Situation.BLIND_MAJORITY
+              : Situation.SILENT_VOTER);
+    }
   }
 
   /// @param conditions that the store reports
@@ -169,14 +199,11 @@ final class FailOverJudge {
       NameCondition condition = conditions.get(name.owner());
       boolean isReported = condition != null && ALARMING.contains(condition.kind());
       isBad |= Catalogue.FAMILIES.stream().anyMatch(family -> isBadAlias(view, name, family));
-      if (isBad != isReported
-          && (isBad || name.wanted().values().stream().noneMatch(Stated.Alias.class::isInstance))) {
+      if (isBad != isReported) {
         throw Property.TRUTH.broken(
             "the condition of a name is wrong", name, condition, world.dead());
       }
-      if (!world.isFrozen(name.owner())) {
-        Catalogue.FAMILIES.forEach(family -> judgeAlias(view, name, family, true));
-      }
+      Catalogue.FAMILIES.forEach(family -> judgeAlias(view, name, family, true));
     }
   }
 
@@ -198,7 +225,6 @@ final class FailOverJudge {
   private void judgeAliasStep(Act act, View.Name name) {
     for (RecordType family : Catalogue.FAMILIES) {
       if (name.wanted().get(family) instanceof Stated.Alias(String target, _)
-          && !world.isFrozen(name.owner())
           && !act.after().leavesStore(target)
           && !world
               .resolve(act.before(), target, family, Stated.Client.OFFICE)
@@ -239,8 +265,7 @@ final class FailOverJudge {
   }
 
   private void judgeAlias(View view, View.Name name, RecordType family, boolean isAtRest) {
-    if (!(name.wanted().get(family) instanceof Stated.Alias(String target, _))
-        || hasNoAddress(view, name, target)) {
+    if (!(name.wanted().get(family) instanceof Stated.Alias(String target, _))) {
       return;
     }
     for (Stated.Client client : Stated.Client.values()) {
@@ -252,13 +277,18 @@ final class FailOverJudge {
           isAtRest
               && undrained.stream()
                   .anyMatch(address -> !world.isFoundDownAt(view, target, family, address));
-      if (!(needsNoDrained ? undrained : offered).containsAll(answer)
-          || !answer.containsAll(undrained)
-          || answer.isEmpty() != offered.isEmpty()) {
+      if ((needsNoDrained ? undrained : offered).containsAll(answer)
+          && answer.containsAll(undrained)
+          && answer.isEmpty() == offered.isEmpty()) {
+        world.count(Situation.ALIAS_FOLLOWED);
+        if (isAtRest && !undrained.containsAll(answer)) {
+          world.count(Situation.ALIAS_DRAINED);
+        }
+      } else if (!world.exempts(Situation.ALIAS_FROZEN, world.isFrozen(name.owner()))
+          && !world.exempts(Situation.ALIAS_WITHOUT_TARGET, hasNoAddress(view, name, target))) {
         throw Property.FAIL_OVER.broken(
             "an ALIAS does not follow its target", name, client, offered);
       }
-      world.count(Situation.ALIAS_FOLLOWED);
     }
   }
 
@@ -342,10 +372,12 @@ final class FailOverJudge {
         boolean mayBeLowered =
             !isGood(value) || world.guards(name.owner()).minAddresses().isPresent();
         if (!hasStatedWeight(value)
-            && !(was.answer(type, client).contains(value)
-                && (mayBeLowered
-                    ? weight <= was.weight(value, client)
-                    : weight == was.weight(value, client)))) {
+            && !world.exempts(
+                Situation.WEIGHT_KEPT,
+                was.answer(type, client).contains(value)
+                    && (mayBeLowered
+                        ? weight <= was.weight(value, client)
+                        : weight == was.weight(value, client)))) {
           throw broken(
               Property.CONTAINMENT,
               "a write gives a value a weight that is not in the desired state");
@@ -392,15 +424,17 @@ final class FailOverJudge {
             Property.CONTAINMENT, "an answer has a value that is not in the desired state");
       }
       if (act.isEnactment()
-          && !act.plan().orElseThrow().isManual()
-          && members.stream().anyMatch(value -> isUnchecked(value) && isNewCheck(act, value))) {
+          && members.stream().anyMatch(value -> isUnchecked(value) && isNewCheck(act, value))
+          && !world.exempts(
+              Situation.UNCHECKED_PLAN_OF_PERSON, act.plan().orElseThrow().isManual())) {
         throw broken(
             Property.FAIL_OVER, "a planner's edit goes live before its new checks have results");
       }
       List<String> added = answer.stream().filter(value -> !earlier.contains(value)).toList();
-      if (act.isEnactment()
+      if ((act.isEnactment() || act.isUndo())
           && added.stream().anyMatch(this::isUnchecked)
-          && losesWorkingValue(act, earlier)) {
+          && losesWorkingValue(act, earlier)
+          && !world.exempts(Situation.UNCHECKED_UNDO, act.isUndo())) {
         throw broken(Property.FAIL_OVER, "an edit replaces a working value with an unchecked one");
       }
       if (act.isEnactment()
@@ -412,12 +446,23 @@ final class FailOverJudge {
         throw broken(
             Property.FAIL_OVER, "a planner's edit moves clients because of a stale health state");
       }
-      if (type.isAddress()
-          && added.stream().anyMatch(value -> !isGood(value))
-          && members.stream()
-              .filter(this::isOffered)
-              .anyMatch(value -> earlier.contains(value) || hasVerdict(value))
-          && !isOfPolicy(added)) {
+      if (members.stream()
+          .filter(this::isOffered)
+          .anyMatch(value -> earlier.contains(value) || hasVerdict(value))) {
+        judgeBesideGoodValue(added);
+      }
+    }
+
+    private void judgeBesideGoodValue(List<String> added) {
+      if (added.stream().allMatch(this::isGood)) {
+        if (!answer.stream().allMatch(this::isGood)) {
+          world.count(Situation.KEPT_BY_WRITE);
+        }
+        if (added.stream().filter(members::contains).anyMatch(world.dead()::contains)) {
+          world.count(Situation.NOT_YET_FOUND_DEAD);
+        }
+      } else if (!world.exempts(Situation.EXCUSED_BY_POLICY, isOfPolicy(added))
+          && !world.exempts(Situation.BAD_CNAME_ADDED, !type.isAddress())) {
         throw broken(Property.FAIL_OVER, "a write adds a dead or drained value");
       }
     }
@@ -458,7 +503,12 @@ final class FailOverJudge {
         }
       } else if (members.stream().noneMatch(this::isOffered)) {
         judgeLastWorkingValue();
-        world.count(Situation.NOTHING_HEALTHY);
+        if (isBad) {
+          world.count(
+              members.stream().anyMatch(this::isGood)
+                  ? Situation.NOTHING_CHECKED
+                  : Situation.NOTHING_HEALTHY);
+        }
       } else if (!isBad) {
         judgeFailBack();
       } else if (!answer.isEmpty() && isOfPolicy(answer)) {

@@ -109,7 +109,7 @@ final class LimitJudge {
     }
     for (DomainName owner : edited) {
       boolean fillsGap = followDeletion(act, owner);
-      if (act.isUndo() || act.isRevert(owner)) {
+      if (world.exempts(Situation.UNDO_UNCOUNTED, act.isUndo() || act.isRevert(owner))) {
         refund(owner);
       } else if (act.isReturn(owner)) {
         Act.Submitted plan = act.plan().orElseThrow();
@@ -121,10 +121,11 @@ final class LimitJudge {
         refund(owner);
       } else {
         replaced.put(owner, new Replaced(world.now(), act.before().at(owner).wanted()));
-        if (act.before().serves(owner)
-            && !fillsGap
-            && !act.retired().contains(owner)
-            && !comesWithWildcard(act, owner)) {
+        if (!world.exempts(
+                Situation.NEW_NAME_UNCOUNTED,
+                !act.before().serves(owner) || comesWithWildcard(act, owner))
+            && !world.exempts(Situation.GAP_FILLED, fillsGap)
+            && !world.exempts(Situation.RETIREMENT_UNCOUNTED, act.retired().contains(owner))) {
           world.count(Situation.EDIT_COUNTED);
           counted.add(owner);
         }
@@ -200,11 +201,10 @@ final class LimitJudge {
             .allMatch(type -> next.get(type) instanceof Stated.Kept);
   }
 
-  /// No guard and no stage holds up files that take the last edit of a name back. A retired name
-  /// comes back as a new one, so guards can hold it up.
+  /// No guard and no stage holds up files that take the last edit of a name back.
   ///
   /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
-  ///   files or without addresses. Enactors write only that plan there, and it always counts
+  ///   files or without addresses
   void judgeRest(View view, PlanFiles files, Predicate<DomainName> waitsForPerson) {
     givenBack.removeIf(owner ->
         !files.entries().containsKey(owner) || files.differences(view.at(owner)).isEmpty());
@@ -215,21 +215,26 @@ final class LimitJudge {
               && files
                   .differences(view.at(owner))
                   .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
-              && !edits.isManualChange(owner)
-              && Slot.at(owner).stream().noneMatch(slot -> holds.mayHold(slot, files))
-              && !givenBack.contains(owner)
-              && !waitsForPerson.test(owner)
-              && !world.isFrozen(owner)
-              && !DeadEditJudge.hasDeadValue(world, view, owner, entry)
-              && !view.at(owner).wanted().isEmpty()
-              && !files.differences(view.at(owner)).isEmpty()) {
+              && !files.differences(view.at(owner)).isEmpty()
+              && !world.exempts(Situation.RETURN_OF_RETIRED, view.at(owner).wanted().isEmpty())
+              && !world.exempts(Situation.RETURN_FROZEN, world.isFrozen(owner))
+              && !world.exempts(Situation.RETURN_OVERRULED, isOverruled(owner, files))
+              && !world.exempts(Situation.RETURN_GIVEN_BACK, givenBack.contains(owner))
+              && !world.exempts(Situation.RETURN_BEHIND_PERSON, waitsForPerson.test(owner))
+              && !world.exempts(
+                  Situation.RETURN_TO_DEAD,
+                  DeadEditJudge.hasDeadValue(world, view, owner, entry))) {
             throw Property.PROGRESS.broken("a return is held up", view.at(owner), entry);
           }
         });
   }
 
-  /// The store knows only the minute of each expense. So the undo of an edit that was free refunds
-  /// another edit of the same minute.
+  private boolean isOverruled(DomainName owner, PlanFiles files) {
+    return edits.isManualChange(owner)
+        || Slot.at(owner).stream().anyMatch(slot -> holds.mayHold(slot, files));
+  }
+
+  /// The undo of an edit that was free refunds another edit of the same minute.
   private void refund(DomainName owner) {
     Replaced last = replaced.remove(owner);
     if (last == null || spent.remove(new Spent(last.at, owner, false))) {
@@ -240,8 +245,10 @@ final class LimitJudge {
         .filter(
             it -> !it.mayBeFree && Duration.between(it.at, last.at).abs().compareTo(ROUNDING) < 0)
         .findFirst()
-        .ifPresent(
-            other -> spent.set(spent.indexOf(other), new Spent(other.at, other.owner, true)));
+        .ifPresent(other -> {
+          world.count(Situation.OTHER_EDIT_REFUNDED);
+          spent.set(spent.indexOf(other), new Spent(other.at, other.owner, true));
+        });
   }
 
   /// The operator grants these overrides for one use, which is one version of the files.
@@ -313,12 +320,16 @@ final class LimitJudge {
       return false;
     }
     List<RecordType> atOpening = plan.files().differences(plan.atOpening().at(owner));
-    return plan.files().differences(view.at(owner)).stream()
-            .anyMatch(type ->
-                atOpening.contains(type)
-                    && !edits.isManualChange(owner, type)
-                    && !holds.mayHold(new Slot(owner, type), plan.files()))
-        && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner));
+    List<RecordType> types =
+        plan.files().differences(view.at(owner)).stream().filter(atOpening::contains).toList();
+    return !types.isEmpty()
+        && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner))
+        && !world.exempts(
+            Situation.REST_REPLACED,
+            types.stream()
+                .allMatch(type ->
+                    edits.isManualChange(owner, type)
+                        || holds.mayHold(new Slot(owner, type), plan.files())));
   }
 
   /// Failovers and undone edits take nothing from the budget. The guard refuses no undo, and no

@@ -18,7 +18,6 @@ final class PutJudge {
   private final World world;
   private final Chronicle chronicle;
 
-  /// The drift lists these names while their pools wait.
   private final Set<DomainName> givenBack = new HashSet<>();
 
   PutJudge(World world, Chronicle chronicle) {
@@ -83,7 +82,6 @@ final class PutJudge {
       Slot slot = new Slot(owner, RecordType.A);
       List<Chronicle.Edit> edits = chronicle.edits(slot);
       if (edits.size() > 1
-          && !givenBack.contains(owner)
           && makesStatic(edits.getFirst())
           && edits.getFirst().before().equals(slot.in(files))
           && edits
@@ -91,7 +89,8 @@ final class PutJudge {
               .plan()
               .filter(it -> !it.isManual() && !chronicle.hasChanged(slot, it.files(), files))
               .isPresent()
-          && !conditions.containsKey(owner)) {
+          && !conditions.containsKey(owner)
+          && !world.exempts(Situation.STATIC_GIVEN_BACK, givenBack.contains(owner))) {
         throw Property.TRUTH.broken("a name that a put has made static counts as normal", owner);
       }
     }

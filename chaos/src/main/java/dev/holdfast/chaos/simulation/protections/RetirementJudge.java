@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The store retires a name only within a permission, after the accepted files have lacked it for
 /// the delay, and if nothing leads to it. The judge has those files, and uses none of the names and
@@ -51,6 +52,9 @@ final class RetirementJudge {
   /// afterwards.
   private final Set<DomainName> lost = new TreeSet<>();
 
+  /// The names that were live when they left the files, and are still live.
+  private final Set<DomainName> left = new TreeSet<>();
+
   /// The names whose last write was a person's. These may not count as orphans.
   private final Set<DomainName> ofPersons = new HashSet<>();
 
@@ -77,10 +81,14 @@ final class RetirementJudge {
       if (files.entries().containsKey(owner)) {
         inFiles.add(owner);
         lost.remove(owner);
+        left.remove(owner);
       } else if (inFiles.remove(owner)) {
         lastInFiles.put(owner, world.now());
-        if (!view.at(owner).wanted().isEmpty() && !ofPersons.contains(owner)) {
-          lost.add(owner);
+        if (!view.at(owner).wanted().isEmpty()) {
+          left.add(owner);
+          if (!ofPersons.contains(owner)) {
+            lost.add(owner);
+          }
         }
       }
     }
@@ -143,6 +151,7 @@ final class RetirementJudge {
       ofPersons.addAll(written);
     }
     written.forEach(lost::remove);
+    act.retired().forEach(left::remove);
   }
 
   private void judgePermission(DomainName zone, DomainName owner) {
@@ -190,10 +199,14 @@ final class RetirementJudge {
           "a name is retired that has not left the files a delay ago", owner, last);
     }
     judgeReports(owner);
-    List<DomainName> ofZone = lost.stream().filter(it -> it.isWithin(zone)).toList();
-    if (ofZone.size() > terms.budget() || 2 * ofZone.size() >= before.size(zone)) {
+    Predicate<Set<DomainName>> areMany =
+        names -> {
+          long count = names.stream().filter(it -> it.isWithin(zone)).count();
+          return count > terms.budget() || 2 * count >= before.size(zone);
+        };
+    if (areMany.test(left) && !world.exempts(Situation.LOSS_UNCOUNTED, !areMany.test(lost))) {
       throw Property.RETIREMENT.broken(
-          "a name is retired although the files may be truncated", owner, ofZone);
+          "a name is retired although the files may be truncated", owner, lost);
     }
   }
 

@@ -61,10 +61,7 @@ final class Store {
   private final HistoryJudge histories = new HistoryJudge();
   private final SnapshotsAgree snapshots = new SnapshotsAgree();
   private final List<Promise> promises =
-      List.of(
-          new ForwardOnly(),
-          NeverEmpty.acrossZones(
-              Catalogue.ALL, (_, step, owner) -> retires(step, owner) || failsClosed(step, owner)));
+      List.of(new ForwardOnly(), NeverEmpty.acrossZones(Catalogue.ALL, this::mayEmpty));
   private final WaitingNames waiting = new WaitingNames();
   private final Map<Long, Act.Submitted> plans = new HashMap<>();
   private final List<Long> enacted = new ArrayList<>();
@@ -93,6 +90,11 @@ final class Store {
     this.deadEdits = new DeadEditJudge(world);
     this.truth = new TruthJudge(world);
     this.retirements = new RetirementJudge(world);
+  }
+
+  private boolean mayEmpty(Step step, DomainName owner) {
+    return world.exempts(Situation.EMPTIED_BY_RETIREMENT, retires(step, owner))
+        || world.exempts(Situation.EMPTIED_BY_CLOSING, failsClosed(step, owner));
   }
 
   /// The names for which only the wildcard has answered go with it.
@@ -219,9 +221,9 @@ final class Store {
     if (act.isEnactment() && !act.edited().isEmpty()) {
       enacted.add(command.enactedPlan());
     }
-    // A preview costs as much as its write, so only every third write gets one.
+
     if (command instanceof Command.EnactPlan enact
-        && state.audit().last() % 3 == 0
+        && !world.exempts(Situation.PREVIEW_SKIPPED, state.audit().last() % 3 != 0)
         && PlanPreview.refusalsOfRequest(before, enact, world.now()).isEmpty()) {
       truth.judgePreview(
           act,
@@ -240,6 +242,7 @@ final class Store {
         new VerdictJudge.StepEvents(
             accepted,
             changesRoles,
+            view,
             act.command() instanceof Command.Refresh ? viewOfLeader : view,
             state.revision()));
   }
@@ -257,7 +260,7 @@ final class Store {
     limits.forEach(LimitJudge::restored);
     verdicts.judge(
         state.verdicts(),
-        new VerdictJudge.StepEvents(Optional.empty(), false, view, state.revision()));
+        new VerdictJudge.StepEvents(Optional.empty(), false, view, view, state.revision()));
   }
 
   private static boolean isEvent(Act act) {
@@ -406,10 +409,12 @@ final class Store {
     closings.judgeRest(view);
     failOvers.judgeKnowledge(view, running);
     failOvers.judgeRest(view, index.abnormal());
-    files.ifPresent(it ->
-        limits.forEach(judge -> judge.judgeRest(view, it, owner -> waitsForPerson(owner, it))));
-    files.ifPresent(it -> puts.judgeRest(it, index.abnormal()));
-    files.ifPresent(it -> truth.judgeDrift(view, it, drift()));
+    if (!world.exempts(Situation.FILES_UNKNOWN, files.isEmpty())) {
+      PlanFiles known = files.orElseThrow();
+      limits.forEach(judge -> judge.judgeRest(view, known, owner -> waitsForPerson(owner, known)));
+      puts.judgeRest(known, index.abnormal());
+      truth.judgeDrift(view, known, drift());
+    }
   }
 
   private boolean waitsForPerson(DomainName owner, PlanFiles files) {

@@ -5,8 +5,10 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,12 +17,20 @@ import java.util.function.Predicate;
 /// freeze stops only plans. The judge finds those values in the [Chronicle], and reads neither the
 /// rejections nor the marks of the store. [HoldJudge] checks that nothing else is held back.
 final class UndoJudge {
-  private record Undone(Slot slot, Optional<Stated> value, Act.Submitted plan) {}
+  private record Undone(Slot slot, Optional<Stated> value, Act.Submitted plan) {
+    boolean isIn(View view) {
+      return value.equals(slot.in(view));
+    }
+  }
 
   private final World world;
   private final Chronicle chronicle;
   private final EditJudge edits;
   private final Set<Undone> undone = new LinkedHashSet<>();
+
+  /// The undone values that may arrive nevertheless, each with its exemption.
+  private final Map<Undone, Situation> exempt = new LinkedHashMap<>();
+
   private final Set<Undone> released = new HashSet<>();
 
   /// The names that a rollback has frozen.
@@ -46,8 +56,10 @@ final class UndoJudge {
     }
     // An abort returns to what was live before its rollout. EditJudge checks that this is no value
     // of a rolled-back plan.
-    release(
-        it -> act.retired().contains(it.slot.owner()) || it.value.equals(it.slot.in(act.after())));
+    if (act.isAbort() && undone.stream().anyMatch(it -> it.isIn(act.after()))) {
+      world.count(Situation.ABORT_RESTORES_UNDONE);
+    }
+    release(it -> act.retired().contains(it.slot.owner()) || it.isIn(act.after()));
     if (act.command() instanceof Command.RollBack back && act.rollsBack()) {
       act.editedSlots().forEach(slot -> noteRestored(act, slot));
       act.plan()
@@ -62,6 +74,7 @@ final class UndoJudge {
   private void release(Predicate<Undone> isAllowed) {
     undone.stream().filter(isAllowed).forEach(released::add);
     undone.removeIf(isAllowed);
+    exempt.keySet().removeIf(isAllowed);
   }
 
   private void noteRestored(Act act, Slot slot) {
@@ -87,29 +100,42 @@ final class UndoJudge {
     }
   }
 
-  /// A planner repeats a value until it arrives. The plan of a person ends with any later write.
   private void noteUnreached(Act act, Chronicle.Sealed sealed, Slot slot) {
-    Act.Submitted plan = sealed.plan();
-    Optional<Stated> value = slot.in(plan.files());
-    boolean isToCome =
-        plan.isManual()
-            ? !chronicle.isDeleted(plan)
-                && act.before().at(slot.owner()).fence() < plan.generation()
-            : !edits.isManualChange(slot.owner(), slot.type())
-                && chronicle.editsSince(sealed, slot).isEmpty()
-                && !chronicle.isDeleted(plan);
-    if (isToCome
-        && !value.equals(slot.in(act.before()))
-        && !value.equals(slot.in(act.after()))
-        && undone.add(new Undone(slot, value, plan))) {
+    Undone value = new Undone(slot, slot.in(sealed.plan().files()), sealed.plan());
+    if (value.isIn(act.before()) || value.isIn(act.after())) {
+      return;
+    }
+    Optional<Situation> exemption = whyNotRejected(act, sealed, slot);
+    if (exemption.isPresent()) {
+      exempt.put(value, exemption.get());
+    } else if (undone.add(value)) {
       world.count(Situation.UNREACHED_REJECTED);
     }
   }
 
+  private Optional<Situation> whyNotRejected(Act act, Chronicle.Sealed sealed, Slot slot) {
+    Act.Submitted plan = sealed.plan();
+    if (plan.isManual()) {
+      return Optional.of(Situation.VALUE_OF_PERSON)
+          .filter(_ ->
+              chronicle.isDeleted(plan)
+                  || act.before().at(slot.owner()).fence() >= plan.generation());
+    }
+    if (edits.isManualChange(slot.owner(), slot.type())
+        || !chronicle.editsSince(sealed, slot).isEmpty()) {
+      return Optional.of(Situation.VALUE_AFTER_OTHER_EDIT);
+    }
+    if (chronicle.isAbandoned(plan)) {
+      return Optional.of(Situation.VALUE_OF_ABANDONED_PLAN);
+    }
+    return Optional.of(Situation.VALUE_OF_EARLIER_PLAN)
+        .filter(_ -> chronicle.isDeleted(plan) && chronicle.isRepeated(plan, slot));
+  }
+
   private void judgePlan(Act act, Act.Submitted plan) {
-    release(it ->
-        it.value.equals(it.slot.in(act.after()))
-            && chronicle.hasChanged(it.slot, it.plan.files(), plan.files()));
+    release(
+        it -> it.isIn(act.after()) && chronicle.hasChanged(it.slot, it.plan.files(), plan.files()));
+    exempt.entrySet().removeIf(it -> world.exempts(it.getValue(), it.getKey().isIn(act.after())));
     for (Undone it : List.copyOf(undone)) {
       requireAbsent(act, it);
       if (it.value.equals(it.slot.in(plan.files()))) {
@@ -124,13 +150,13 @@ final class UndoJudge {
         release(it::equals);
       }
     }
-    if (released.removeIf(it -> it.value.equals(it.slot.in(act.after())))) {
+    if (released.removeIf(it -> it.isIn(act.after()))) {
       world.count(Situation.REJECTED_RETURNED);
     }
   }
 
   private static void requireAbsent(Act act, Undone it) {
-    if (it.value.equals(it.slot.in(act.after()))) {
+    if (it.isIn(act.after())) {
       throw Property.UNDO.broken(
           "a rolled-back value reaches a name",
           it.slot,
@@ -139,8 +165,8 @@ final class UndoJudge {
     }
   }
 
-  /// [FailOverJudge] accepts only an operator's own freeze as an excuse, so it checks the answers
-  /// of these names.
+  /// [FailOverJudge] accepts only an operator's own freeze as an exemption, so it checks the
+  /// answers of these names.
   private void judgeFreezes(Act act) {
     boolean isStopped = act.isEnactment() || act.command() instanceof Command.Retire;
     if (isStopped && act.edited().stream().anyMatch(frozen::contains)) {

@@ -25,8 +25,14 @@ final class VerdictJudge {
   /// What has happened in a step.
   ///
   /// @param report the one that the store has accepted in this step
+  /// @param view the names after this step
+  /// @param viewOfSender the names from which the command was made
   record StepEvents(
-      Optional<Reports.Part> report, boolean changesRoles, View view, long revision) {}
+      Optional<Reports.Part> report,
+      boolean changesRoles,
+      View view,
+      View viewOfSender,
+      long revision) {}
 
   private final World world;
   private final Map<Reporter, Duration> spanAtInheritance = new HashMap<>();
@@ -161,6 +167,12 @@ final class VerdictJudge {
       BackendResult verdict = after.verdict();
       votes.putAll(after.votes());
       votes.forEach(this::judgeVote);
+      if (stepEvents.changesRoles
+          && !before
+              .map(Ballots.Count::votes)
+              .equals(world.ballots().count(zone, probe).map(Ballots.Count::votes))) {
+        world.count(Situation.BALLOT_TAKEN_OVER);
+      }
       if (before.isPresent() && !world.ballots().at(zone).containsKey(probe)) {
         before
             .get()
@@ -193,13 +205,19 @@ final class VerdictJudge {
           stepEvents.changesRoles
               ? last.votes().keySet().stream().anyMatch(it -> world.mayPlan(it.caller(), zone))
               : world.reports().has(probe)
-                  || stepEvents.view.uses(zone, probe)
-                  || stepEvents.view.uses(zone, probe.sibling())
-                      && !world.ballots().at(zone).containsKey(probe.sibling());
+                  || isUsed(stepEvents.view)
+                      && !world.exempts(
+                          Situation.FORGOTTEN_IN_USE, !isUsed(stepEvents.viewOfSender));
       if (isNeeded) {
         throw broken("a health state is forgotten while it is needed", last.verdict());
       }
       world.count(Situation.VERDICT_FORGOTTEN);
+    }
+
+    private boolean isUsed(View view) {
+      return view.uses(zone, probe)
+          || view.uses(zone, probe.sibling())
+              && !world.ballots().at(zone).containsKey(probe.sibling());
     }
 
     private void judgeVote(Reporter planner, BackendResult vote) {

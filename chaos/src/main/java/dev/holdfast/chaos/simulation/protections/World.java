@@ -4,6 +4,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.chaos.simulation.engine.Counter;
 import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Guards;
@@ -32,7 +33,7 @@ import java.util.TreeSet;
 
 /// What is true outside the store: the time, the backends, what planners have found at them, and
 /// the orders of the operator that the store has accepted.
-final class World {
+final class World implements Counter<Situation> {
 
   /// The constants are in the order of their strength.
   enum Drained {
@@ -74,7 +75,8 @@ final class World {
     timeline.step();
   }
 
-  void count(Situation situation) {
+  @Override
+  public void count(Situation situation) {
     counts.merge(situation, 1L, Long::sum);
   }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.chaos.simulation.engine.Counter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -74,25 +75,23 @@ final class NameJudge {
     if (command instanceof Command.ReportOrphans || command instanceof Command.DeleteRecordSets) {
       owners.forEach(this::requireInNoHead);
     }
-    // Release 0.3.0 retires by votes, whatever has become of the plan.
-    if (!(command instanceof Command.ReportOrphans)) {
-      LAYOUTS.stream()
-          .filter(layout -> owners.stream().anyMatch(layout.names::contains))
-          .forEach(layout -> judgeAnswers(before, after, command, layout));
-    }
+    LAYOUTS.stream()
+        .filter(layout -> owners.stream().anyMatch(layout.names::contains))
+        .forEach(layout -> judgeAnswers(before, after, command, layout));
   }
 
   private void judgeAnswers(State before, State after, Command command, Layout layout) {
     for (DomainName owner :
         Stream.concat(layout.lasting.stream(), layout.belowWildcard.stream()).toList()) {
-      if (losesAddress(before, after, owner)) {
-        if (command instanceof Command.Retire
-            || !before.zones().contents(owner).isEmpty()
-            || after.zones().contents(layout.wildcard).isEmpty()) {
-          throw Property.KEEPS_ANSWERING.broken(
-              "a name that every version serves has no address", owner);
-        }
-        world.count(Situation.HIDDEN_BY_NEW_NAME);
+      if (losesAddress(before, after, owner)
+          && !world.exempts(Situation.RETIRED_BY_VOTES, command instanceof Command.ReportOrphans)
+          && !world.exempts(
+              Situation.HIDDEN_BY_NEW_NAME,
+              !(command instanceof Command.Retire)
+                  && before.zones().contents(owner).isEmpty()
+                  && !after.zones().contents(layout.wildcard).isEmpty())) {
+        throw Property.KEEPS_ANSWERING.broken(
+            "a name that every version serves has no address", owner);
       }
     }
     for (DomainName pointer : layout.pointers) {
@@ -150,17 +149,18 @@ final class NameJudge {
     }
   }
 
-  /// The names of a head that differ from its files, although neither a person nor another team
-  /// decides them.
-  private List<DomainName> outstanding(State state, Ledger.Part part) {
+  /// The names of a head that differ from its files, although no person has written them.
+  private List<DomainName> outstanding(State state, Ledger.Part part, Counter<Situation> counter) {
     return ledger.head(part).orElseThrow().differences(state, part.zone()).stream()
-        .filter(owner -> !owner.equals(Layout.SHARED) && !ledger.manuallyChanged().contains(owner))
+        .filter(owner ->
+            !counter.exempts(
+                Situation.APPLIED_BESIDE_PUT, ledger.manuallyChanged().contains(owner)))
         .toList();
   }
 
   /// The store shows this head as fully applied, which ends `holdfast drift --wait`.
   void shownAsLive(State state, Ledger.Part part) {
-    List<DomainName> names = outstanding(state, part);
+    List<DomainName> names = outstanding(state, part, world);
     if (!names.isEmpty()) {
       throw Property.FULLY_APPLIED.broken(
           "a head counts as live while names differ from it",
@@ -177,7 +177,7 @@ final class NameJudge {
     }
     Set<DomainName> ofLiveHeads = new HashSet<>();
     for (Ledger.Part part : ledger.heads().keySet()) {
-      if (part.zone().equals(Layout.SHOP) && outstanding(state, part).isEmpty()) {
+      if (part.zone().equals(Layout.SHOP) && outstanding(state, part, _ -> {}).isEmpty()) {
         ofLiveHeads.addAll(part.repository().team.layout().names);
       }
     }

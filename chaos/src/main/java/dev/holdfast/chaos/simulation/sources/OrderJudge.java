@@ -38,7 +38,7 @@ final class OrderJudge {
     if (position < before) {
       Snapshot head = files.repository.at(before);
       world.count(
-          excuse(caller, head, version)
+          exemption(caller, head, version)
               .orElseThrow(() ->
                   Property.NO_WAY_BACK.broken(
                       "the store takes older files", zone, caller, "from " + head, "to " + files)));
@@ -77,7 +77,7 @@ final class OrderJudge {
     plans.replaceAll((plan, it) -> plan.zone.equals(zone) ? lowered.apply(it) : it);
   }
 
-  private Optional<Situation> excuse(String caller, Snapshot head, Ledger.Version version) {
+  private Optional<Situation> exemption(String caller, Snapshot head, Ledger.Version version) {
     Snapshot files = version.files();
     DomainName zone = version.zone();
     if (version.isIn(ledger.accepted())) {
@@ -145,11 +145,12 @@ final class OrderJudge {
             .isPresent()) {
       return;
     }
-    if (!plan.isOfEarlierRelease()
-        && !(last.isOfEarlierRelease() && !plan.files().team().usesGit())) {
+    if (!world.exempts(Situation.BACK_IN_UPGRADE, plan.isOfEarlierRelease())
+        && !world.exempts(
+            Situation.BACK_AFTER_EARLIER_PLANNER,
+            last.isOfEarlierRelease() && !plan.files().team().usesGit())) {
       throw Property.NO_WAY_BACK.broken(
           "a name gets the records of older files", owner, last, plan);
     }
-    world.count(Situation.BACK_IN_UPGRADE);
   }
 }

@@ -53,8 +53,10 @@ final class RestJudge {
     Optional<Snapshot> head = store.ledger().head(new Ledger.Part(files.repository, zone));
     boolean isHead = head.filter(it -> it.looksLike(files, zone)).isPresent();
     if (!isHead
-        && !isOutdated(files)
-        && head.map(it -> isPlainlyNewer(files, it, zone)).orElse(true)) {
+        && !world.exempts(
+            Situation.NEWER_FILES_WAIT,
+            head.filter(it -> !isPlainlyNewer(files, it, zone)).isPresent())
+        && !world.exempts(Situation.OUTDATED_IN_OTHER_ZONE, isOutdated(files))) {
       throw Property.NEWEST_OR_LISTED.broken(
           "the store does not take newer files", zone, files, head);
     }
@@ -128,9 +130,11 @@ final class RestJudge {
   }
 
   /// After the delay, the names that have left all files are gone.
-  void judgeRetirements() {
+  void judgeRetirements(boolean isUpgrade) {
     for (DomainName owner : Layout.ALL) {
-      if (!store.state().zones().contents(owner).isEmpty() && !store.ledger().isInAHead(owner)) {
+      if (!store.state().zones().contents(owner).isEmpty()
+          && !store.ledger().isInAHead(owner)
+          && !world.exempts(Situation.LEFT_BEFORE_UPGRADE, isUpgrade)) {
         throw Property.PROGRESS.broken(
             "a name that has left the files is not retired", owner, details(owner));
       }

@@ -135,12 +135,9 @@ final class Run implements Scenario.Play<Situation> {
       agents.rest();
     }
     repositories.forEach(it -> judge.judgeArrival(it.tip()));
-    // Names that left the files before the upgrade belong to no source.
-    if (!isUpgrade) {
-      world.pass(Operator.RETIREMENT_DELAY);
-      agents.round();
-      judge.judgeRetirements();
-    }
+    world.pass(Operator.RETIREMENT_DELAY);
+    agents.round();
+    judge.judgeRetirements(isUpgrade);
     world.count(Situation.ARRIVED);
   }
 

@@ -1,10 +1,9 @@
 package dev.holdfast.chaos.simulation.sources;
 
-import dev.holdfast.chaos.simulation.Scenario;
+import dev.holdfast.chaos.simulation.engine.Counted;
 
-/// What a series of runs must contain. The exemptions for a return to older files are among these,
-/// so that the report shows how often each was needed.
-public enum Situation implements Scenario.Counted {
+/// What a series of runs must contain, and all exemptions of the judges.
+public enum Situation implements Counted {
   COMMAND("commands"),
   SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),
   REST("states at rest"),
@@ -14,42 +13,90 @@ public enum Situation implements Scenario.Counted {
   OLD_CLONE("clones replaced by old ones"),
   PAUSE("pauses of agents between two calls"),
   REPLY_LOST("replies lost"),
-  RESTORE("backups restored"),
   UPGRADE("planners upgraded"),
   SEAL_REFUSED("plans refused when they were sealed"),
   JOB_REFUSED("submissions refused for their version"),
   HEAD_ADVANCED("moves of a head to a later push"),
-  BACK_BY_OPERATOR("returns to older files that an operator has accepted"),
-  BACK_BY_ALL("returns to older files that all reporting planners have made"),
-  BACK_WITHOUT_ORDER("returns to unknown files without an order"),
-  BACK_TO_DROPPED("returns to an unknown version that a forced push has dropped"),
-  BACK_IN_UPGRADE("names that went back beside a planner of the earlier release"),
-  NAME_LISTED("differences that the drift lists by name"),
-  ZONE_LISTED("differences that the drift lists by zone"),
   RETIRED("names retired"),
   RETIRED_FOR_WILDCARD("retired names for which a wildcard answers"),
-  HIDDEN_BY_NEW_NAME("names whose wildcard a new name has hidden"),
   SQUASH_MERGE("squash merges"),
   REBASE_MERGE("rebase merges"),
   PULL_REQUEST_ABANDONED("pull requests abandoned"),
   STRAY_CHECKOUT("stray checkouts"),
   HALF_WRITTEN("half-written files"),
   BRANCH_CHANGED("changes of the production branch by all planners"),
-  OTHER_BRANCH_ASKED_FOR(
-      "side branches and edits that a job or all reporting planners have deployed"),
   MAIN_REPLACED_BRANCH("new commits of main that have replaced a head which they do not contain"),
   JOB_WITHOUT_SOURCE_REFUSED("outdated submissions without a source refused"),
   INNER_ZONE_CREATED("inner zones created after their files"),
-  ARRIVED("runs in which the newest files arrived everywhere");
+  ARRIVED("runs in which the newest files arrived everywhere"),
+
+  // The exemptions.
+  BACK_BY_OPERATOR(
+      "returns to older files that an operator has accepted",
+      "A person has asked for that version."),
+  BACK_BY_ALL(
+      "returns to older files that all reporting planners have made",
+      "The store cannot distinguish this from a force push."),
+  BACK_WITHOUT_ORDER(
+      "returns to unversioned files that have never been the head",
+      "The store cannot distinguish such files from an edit."),
+  BACK_TO_DROPPED(
+      "returns to an unknown version that a force push has dropped",
+      "The version seems later than the head by its ancestry, its number or its time."),
+  RESTORE(
+      "restores after which the checks forgot later versions",
+      "A restored store cannot know what it had accepted after its backup."),
+  BACK_IN_UPGRADE(
+      "names that went back by a planner of the earlier release",
+      "Such a planner sends no version."),
+  BACK_AFTER_EARLIER_PLANNER(
+      "names that went back after a planner of the earlier release wrote them",
+      "The files have no commit whose time would show that they are older."),
+  OTHER_BRANCH_ASKED_FOR(
+      "side branches and edits that went live",
+      "A job without --branch or all reporting planners have asked for those files."),
+  NEWER_FILES_WAIT(
+      "newer files that were not the head at rest",
+      "They are unversioned, do not descend from the head, or people have gone back from them."),
+  OUTDATED_IN_OTHER_ZONE(
+      "newer files that waited because the head of another zone descends from them",
+      "An outdated commit is behind in every zone."),
+  NAME_LISTED(
+      "names that differed from the newest files at rest", "The drift lists each of these names."),
+  ZONE_LISTED(
+      "names that differed from files which are not the head", "The drift lists their zone."),
+  APPLIED_BESIDE_PUT(
+      "manually changed names that differed from a fully applied head",
+      "A person has put records there."),
+  HIDDEN_BY_NEW_NAME(
+      "names that lost their address because a new name hid their wildcard",
+      "A slice, a stage or another plan separates two new names of one subtree."),
+  RETIRED_BY_VOTES(
+      "names that lost their address in a retirement by planners of the earlier release",
+      "That release retires by votes, whatever has become of the plan."),
+  LEFT_BEFORE_UPGRADE(
+      "names that stayed after they had left the files",
+      "Names that left the files before an upgrade belong to no source.");
 
   private final String words;
+  private final String reason;
 
   Situation(String words) {
+    this(words, "");
+  }
+
+  Situation(String words, String reason) {
     this.words = words;
+    this.reason = reason;
   }
 
   @Override
   public String words() {
     return words;
+  }
+
+  @Override
+  public String reason() {
+    return reason;
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.sources;
 
+import dev.holdfast.chaos.simulation.engine.Counter;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.Timeline;
 import java.time.Duration;
@@ -8,7 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /// The time, the log and the counts of one run.
-final class World {
+final class World implements Counter<Situation> {
   private final Timeline timeline = new Timeline();
   private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
   private final boolean isLogged;
@@ -33,7 +34,8 @@ final class World {
     timeline.step();
   }
 
-  void count(Situation situation) {
+  @Override
+  public void count(Situation situation) {
     counts.merge(situation, 1L, Long::sum);
   }
 

@@ -14,6 +14,7 @@ import dev.holdfast.rollout.GateAnswer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -148,8 +149,7 @@ public class RareUndosTest {
     commit("n1 n2", fixed(4));
     rollBack(wrong);
 
-    run.operator.reportGate(
-        SHOP, run.operator.rollOut(SHOP).orElseThrow(), GateAnswer.Verdict.FAILED);
+    failGate();
     assertThat(run.addresses("n1")).hasSize(2);
 
     passAllGates();
@@ -166,5 +166,53 @@ public class RareUndosTest {
     run.world.dead().add("127.9.1.1");
     run.agents.rest();
     assertThat(run.addresses("n1")).containsExactly("127.9.1.2");
+  }
+
+  private void failGate() {
+    run.operator.reportGate(
+        SHOP, run.operator.rollOut(SHOP).orElseThrow(), GateAnswer.Verdict.FAILED);
+  }
+
+  @Test
+  public void aFailingGateRestoresNoDeadBackends() {
+    commit("n1", pooled(Stated.Policy.FAIL_OPEN, "127.9.5.1", List.of(site(1, 2))));
+    run.operator.setStages(SHOP);
+    commit("n1", pooled(Stated.Policy.FAIL_OPEN, "127.9.5.1", List.of(site(2, 2))));
+    run.world.dead().addAll(site(1, 2));
+    run.agents.rest();
+
+    failGate();
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(2, 2));
+  }
+
+  @Test
+  public void aFailingGateSendsNoClientToADeadWildcard() {
+    commit("*.w", pooled(Stated.Policy.FAIL_OPEN, "127.9.5.1", List.of(site(2, 2))));
+    run.operator.setStages(SHOP);
+    commit("a.w", fixed(2));
+    run.world.dead().addAll(site(2, 2));
+    run.agents.rest();
+
+    failGate();
+
+    assertThat(run.addresses("a.w")).containsExactlyElementsOf(site(1, 2));
+  }
+
+  @Test
+  public void aRollBackAfterCleanUpKeepsOutWhatLaterPlansCarry() {
+    // In a zone with this guard, each plan has all names that wait.
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(50), Optional.empty());
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    commit("n1 n2", fixed(3));
+    long wrong = lastPlan();
+    commit("n3", fixed(4));
+    run.operator.send(new Command.CleanUp(1, Commands.HOUR, Optional.empty()));
+
+    rollBack(wrong);
+    run.operator.unfreezeNames();
+    run.agents.rest();
+
+    assertThat(run.waiting()).containsExactly(name("n1"), name("n2"));
   }
 }

@@ -11,11 +11,13 @@ import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,6 +25,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// each script with the bug that it must find.
 @ExtendWith(QuietAgents.class)
 public class RareDeliveriesTest {
+  /// The exemptions that few random runs use. Each has a script at the end of this class, and no
+  /// bug belongs to those scripts.
+  public static final Set<Situation> EXEMPTIONS =
+      Set.of(
+          Situation.BACK_TO_DROPPED,
+          Situation.BACK_AFTER_EARLIER_PLANNER,
+          Situation.OUTDATED_IN_OTHER_ZONE,
+          Situation.RETIRED_BY_VOTES);
+
   private final SeededRandom random = new SeededRandom(0);
   private final World world = new World(false);
   private final Store store = new Store(world, Formats.NEWEST);
@@ -229,7 +240,6 @@ public class RareDeliveriesTest {
     assertThat(store.state().zones().contents(Layout.BLUE.name("b.w"))).isEqualTo(address(1));
   }
 
-  /// This is a known gap, so no bug belongs to this script.
   @Test
   void aDroppedCommitThatTheStoreNeverSawCountsAsNewer() {
     begin(GIT, 1);
@@ -243,6 +253,47 @@ public class RareDeliveriesTest {
     agents.addMachine(red, false).checkOut(dropped.number);
     agents.rest();
     assertThat(world.counts()).containsKey(Situation.BACK_TO_DROPPED);
+  }
+
+  @Test
+  void numberedFilesDoNotYieldToWhatAnEarlierPlannerHasWritten() {
+    begin(Team.Order.NUMBERS, 0);
+    agents.addMachine(red, true);
+    commit("n1", 2);
+    deliver(0);
+    agents.rest();
+    agents.machines.removeFirst();
+    agents.addMachine(red, false).checkOut(0);
+    restFor(Duration.ofMinutes(2));
+    assertThat(world.counts()).containsKey(Situation.BACK_AFTER_EARLIER_PLANNER);
+  }
+
+  @Test
+  void aCommitThatIsOutdatedInOneZoneWaitsInTheOther() {
+    begin(GIT, 2);
+    commit("n1", 2);
+    red.commit(files -> {
+      files.put(RED.name("n1"), address(1));
+      files.put(DomainName.of("api.red." + Layout.BRAND), address(2));
+    });
+    // The planner has sealed the plan of one zone, and has not yet offered its commit in the other.
+    Caller paused = pauseBeforeWrite(4);
+    agents.machines.get(1).checkOut(1);
+    agents.rest();
+    paused.kill();
+    assertThat(world.counts()).containsKey(Situation.OUTDATED_IN_OTHER_ZONE);
+  }
+
+  @Test
+  void anEarlierPlannerRetiresNamesWhoseWildcardStillWaits() {
+    begin(GIT, 0);
+    agents.addMachine(red, true);
+    agents.rest();
+    operator.freeze(RED.wildcard);
+    red.commit(RED::swapWildcard);
+    deliver(0);
+    restFor(Operator.RETIREMENT_DELAY.multipliedBy(2));
+    assertThat(world.counts()).containsKey(Situation.RETIRED_BY_VOTES);
   }
 
   private Repository repository(Layout layout, Team.Order order, String source) {
