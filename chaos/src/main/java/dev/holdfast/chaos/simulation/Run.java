@@ -243,7 +243,7 @@ final class Run {
 
   /// Waits until the judge has had no objection for a while, and no planner has opened a plan.
   private void awaitRest(AsWantedOrListed judge) {
-    judge.forgetRefusals();
+
     long until = timeline.nowMicros() + CONVERGENCE_MICROS;
     long restsAt = timeline.nowMicros() + REST_MICROS;
     long judged = -1;

@@ -22,9 +22,13 @@ class SimulationIT {
 
   private static final long EVENTS_EACH = 10_000;
 
-  /// Goals that take long to simulate, and so occur in few runs.
+  /// Goals that take long to simulate or need a rare order of events, and so occur in few runs.
   private static final Set<CoverageGoal> RARE =
-      Set.of(CoverageGoal.MEMORY_SHORT, CoverageGoal.STAGE_PASSED, CoverageGoal.ROLL_OUT_ABORTED);
+      Set.of(
+          CoverageGoal.MEMORY_SHORT,
+          CoverageGoal.STAGE_PASSED,
+          CoverageGoal.ROLL_OUT_ABORTED,
+          CoverageGoal.CHANGED_IN_FREEZE);
 
   @Test
   void noPromiseIsBrokenInTheFirst20Seeds() throws InterruptedException {

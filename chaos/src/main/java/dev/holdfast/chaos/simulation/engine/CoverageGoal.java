@@ -86,9 +86,6 @@ public enum CoverageGoal implements Counted {
   DRIFT_BY_HAND(
       "names that kept a manual change",
       "The change may be newer than the last change of the files."),
-  DRIFT_NOT_PROPOSED(
-      "names for which a planner had no plan at rest",
-      "The store has refused its proposal, and the drift lists the name."),
   UNAUDITED_REPEAT(
       "refused requests without an audit entry", "A request with the same id has one already."),
   UNAUDITED_REPORT(

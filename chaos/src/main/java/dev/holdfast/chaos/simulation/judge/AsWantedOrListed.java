@@ -90,7 +90,6 @@ public final class AsWantedOrListed implements CommandListener {
   /// By planner, the number of the newest files that it has taken in.
   private final SortedMap<String, Integer> takenIn = new TreeMap<>();
 
-  private final Set<String> refused = new HashSet<>();
   private final Set<Undone> undone = new HashSet<>();
   private List<Rdata> out = List.of();
   private long plansOpened;
@@ -178,10 +177,8 @@ public final class AsWantedOrListed implements CommandListener {
   private void ofPlanner(Request request, Step step) {
     boolean isRefused = step.reply().outcome() instanceof Outcome.Refused;
     switch (request.command()) {
-      case Command.OpenPlan _, Command.StageRecordSets _, Command.SealPlan _ when isRefused -> {
-        refused.add(request.caller());
-        tally.count(CoverageGoal.PROPOSAL_REFUSED);
-      }
+      case Command.OpenPlan _, Command.StageRecordSets _, Command.SealPlan _ when isRefused ->
+          tally.count(CoverageGoal.PROPOSAL_REFUSED);
       case Command.OpenPlan _ -> plansOpened++;
       case Command _ -> {}
     }
@@ -253,11 +250,6 @@ public final class AsWantedOrListed implements CommandListener {
         .anyMatch(plan -> isOfPlanner(plan) && plan.generation() > edited.generation());
   }
 
-  /// From here on only new refusals are a reason for drift, so planners have to try again.
-  public void forgetRefusals() {
-    refused.clear();
-  }
-
   /// How many plans the planners have opened.
   public long plansOpened() {
     return plansOpened;
@@ -273,7 +265,7 @@ public final class AsWantedOrListed implements CommandListener {
       }
       for (String planner : takenIn.keySet()) {
         Optional<Drift.Cause> listed = listed(state, planner, owner);
-        if (!isExplained(state, live, planner, listed)) {
+        if (!isExplained(state, live, listed)) {
           return Optional.of(
               "%s has %s and should have %s; waiting plans: %s; %s lists it as: %s"
                   .formatted(
@@ -297,8 +289,7 @@ public final class AsWantedOrListed implements CommandListener {
 
   /// The store itself lists a name at which a plan waits, so the planner answers for what the name
   /// has after that plan.
-  private boolean isExplained(
-      State state, NameState live, String planner, Optional<Drift.Cause> listed) {
+  private boolean isExplained(State state, NameState live, Optional<Drift.Cause> listed) {
     Name name = names.get(live.owner());
     RecordSets next =
         waiting(state, live)
@@ -317,9 +308,11 @@ public final class AsWantedOrListed implements CommandListener {
     }
     return switch (listed.get()) {
       case CHANGED_BY_HAND -> differsManually(live, next, name);
-      case NOT_PROPOSED -> refused.contains(planner);
+
       // In the end all planners have the same valid files, and results for all backends.
-      case REMOVAL_LIMITED, NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
+      // The open plans that can fill a limit are cleaned up after a minute.
+      case NOT_PROPOSED, REMOVAL_LIMITED, NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED ->
+          false;
     };
   }
 
@@ -423,10 +416,6 @@ public final class AsWantedOrListed implements CommandListener {
       if (listed(state, takenIn.firstKey(), owner)
           .equals(Optional.of(Drift.Cause.CHANGED_BY_HAND))) {
         tally.count(CoverageGoal.DRIFT_BY_HAND);
-      }
-      if (takenIn.keySet().stream()
-          .anyMatch(it -> listed(state, it, owner).equals(Optional.of(Drift.Cause.NOT_PROPOSED)))) {
-        tally.count(CoverageGoal.DRIFT_NOT_PROPOSED);
       }
     }
   }

@@ -59,6 +59,8 @@ final class CarriedValues {
     return edits
         .names()
         .filter(name -> name.generation() != plan.generation())
+        // A name at a zone cut can have another key than the plan has for it.
+        .filter(name -> plan.contents().covers(name.owner()))
         .anyMatch(name ->
             stated(plan, name).differing(name.wanted()).stream()
                 .anyMatch(type -> isFirst(name, type) && isToCome(name, type)));
