@@ -102,7 +102,7 @@ final class Propagation {
           Thread.sleep(TTL.multipliedBy(2L * round - 1).dividedBy(2L * options.rounds()));
           withCache.add(write(cached, name));
         });
-    return Table.heading("three servers", "from a write to the new answer at all", "range in ms")
+    return Table.heading("servers", "from a write until all three answer with it", "range in ms")
         + row("holdfast", own)
         + row(DnsComparison.COREDNS, withoutCache)
         + row(DnsComparison.CACHED_COREDNS + ", TTL " + TTL.toSeconds() + " s", withCache);

@@ -47,6 +47,7 @@ final class QueryLoad {
   private final List<Socket> sockets = new ArrayList<>();
   private final int burst;
   private int next;
+  private long lastResponseNanos = Long.MIN_VALUE;
   private long sent;
   private long answered;
   private long wrong;
@@ -103,11 +104,12 @@ final class QueryLoad {
       receiveBurst(batch, oldest++);
       now = System.nanoTime();
     }
-    long counted = answered;
     while (oldest < bursts) {
       receiveBurst(batch, oldest++);
     }
-    return new Result(counted, wrong, sent - answered - wrong, (now - start) / 1e9, nanos);
+    // The last responses count too. At a slow server, they are several percent of all.
+    double seconds = (Math.max(now, lastResponseNanos) - start) / 1e9;
+    return new Result(answered, wrong, sent - answered - wrong, seconds, nanos);
   }
 
   private void useSocketOf(DatagramBatch batch, long burstNumber) {
@@ -133,6 +135,7 @@ final class QueryLoad {
     for (int i = 0; i < received; i++) {
       int length = batch.copyReceived(i, response);
       boolean right = length > HEADER_OCTETS && Query.isAnswered(queries[0], response);
+      lastResponseNanos = now;
       answered += right ? 1 : 0;
       wrong += right ? 0 : 1;
       int id = (response[0] & 0xff) << 8 | response[1] & 0xff;

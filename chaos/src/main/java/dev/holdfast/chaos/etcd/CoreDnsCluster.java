@@ -30,19 +30,6 @@ public final class CoreDnsCluster implements AutoCloseable {
 
   private static final int MIN_CACHE_ENTRIES = 10_000;
 
-  private static final String COREFILE =
-      """
-      %s:%d {
-        bind 127.0.0.1
-        errors
-        etcd {
-          endpoint http://%s
-        }
-        loadbalance
-        %s
-      }
-      """;
-
   /// One CoreDNS process.
   public record Server(InetSocketAddress address, ChildProcess process) {}
 
@@ -85,7 +72,20 @@ public final class CoreDnsCluster implements AutoCloseable {
       throws IOException {
     int port = FreePorts.next();
     Path corefile = directory.path().resolve("Corefile." + port);
-    Files.writeString(corefile, COREFILE.formatted(zone, port, member.address(), cache));
+    Files.writeString(
+        corefile,
+        """
+        %s:%d {
+          bind 127.0.0.1
+          errors
+          etcd {
+            endpoint http://%s
+          }
+          loadbalance
+          %s
+        }
+        """
+            .formatted(zone, port, member.address(), cache));
     List<String> command = new ArrayList<>(launcher);
     command.addAll(List.of("coredns", "-conf", corefile.toString()));
     return new Server(
