@@ -178,7 +178,7 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
       }
       carried.add(id);
       long millis = TimeUnit.NANOSECONDS.toMillis(call.endNanos() - System.nanoTime());
-      return OptionalInt.of(Math.clamp(millis, 1, Integer.MAX_VALUE));
+      return OptionalInt.of((int) Math.max(1, Math.min(millis, Integer.MAX_VALUE)));
     }
 
     /// Registers a call, and returns the future for its result.
