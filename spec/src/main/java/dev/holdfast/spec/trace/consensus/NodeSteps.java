@@ -47,6 +47,10 @@ final class NodeSteps {
   /// Up to which index the next start finds the log.
   private long onDisk = Long.MAX_VALUE;
 
+  /// Whether the node has voted for itself since its last start, and has not been elected yet. A
+  /// leader that starts again has its own vote on its disk too, but cannot lead that term again.
+  private boolean isCandidate;
+
   /// The end of the log when the node was elected last.
   private long electedAt = Long.MAX_VALUE;
 
@@ -83,6 +87,7 @@ final class NodeSteps {
   private void begin(Found found) {
     term = found.term();
     vote = found.vote();
+    isCandidate = false;
     leader = "";
     end = found.end();
     synced = end.index();
@@ -121,6 +126,7 @@ final class NodeSteps {
   private void vote(int number, long newTerm, String candidate) {
     term = newTerm;
     vote = candidate;
+    isCandidate = candidate.equals(node);
     leader = "";
     steps.add(new Step.Vote(number, term, vote));
     addRefused();
@@ -128,6 +134,7 @@ final class NodeSteps {
 
   private void lead(int number) {
     leader = node;
+    isCandidate = false;
     electedAt = end.index();
     steps.add(new Step.Elected(number, term));
   }
@@ -280,7 +287,7 @@ final class NodeSteps {
   }
 
   private void lostElection() {
-    if (leader.isEmpty() && vote.equals(node) && facts.leader(term).equals(node)) {
+    if (leader.isEmpty() && isCandidate && facts.leader(term).equals(node)) {
       lead(-1);
     }
   }
@@ -292,7 +299,7 @@ final class NodeSteps {
   }
 
   private void follow(LogEnd most, long applied) {
-    leader = facts.leader(term);
+    leader = facts.leader(term).equals(node) ? "" : facts.leader(term);
     lost(!leader.isEmpty() && most.compareTo(end) > 0 ? most : end, applied);
   }
 
