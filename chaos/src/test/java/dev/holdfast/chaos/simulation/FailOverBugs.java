@@ -305,7 +305,7 @@ final class FailOverBugs {
         ScriptedBugs.of(
             "aRollBackDoesNotWaitForDeadBackends",
             "progress",
-            edit(WRITE + "Proposals.java", "&& writer instanceof Writer.OfPlan\n", "\n")),
+            edit(WRITE + "Proposals.java", "&& writer instanceof Writer.OfPlan)", ")")),
         ScriptedBugs.of(
             "anEditMovesNoClientOnAnOldVerdict",
             "fail-over",

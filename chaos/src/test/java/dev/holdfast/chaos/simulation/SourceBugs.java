@@ -74,7 +74,7 @@ final class SourceBugs {
             edit(ZONE, "if (!knowsAllChanges) {", "if (agreed.isEmpty()) {")),
         ScriptedBugs.of(
             "theFirstOfTwoSourcesDecidesTheirName",
-            "progress",
+            "fully applied",
             edit(
                 PROTOCOL + "source/Sources.java",
                 ".map(SourceZone::source)",
