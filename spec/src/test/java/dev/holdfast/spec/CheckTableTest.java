@@ -57,7 +57,7 @@ class CheckTableTest {
     assertThat(CheckTable.list(Checks.all()))
         .containsOnlyOnce(heading)
         .containsSubsequence(
-            "shows\nCore ", "\nWanted ", "\nHead ", "\nAnyCaller ", heading, "\nFailBack ");
+            "shows\nHoldfast ", "\nWanted ", "\nHead ", "\nAnyCaller ", heading, "\nFailBack ");
   }
 
   /// The whole table of these results, with its conclusion.

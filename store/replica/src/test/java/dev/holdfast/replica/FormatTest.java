@@ -279,7 +279,8 @@ class FormatTest {
     byte[] file = Files.readAllBytes(kept.snapshot());
     int header = 16;
     int state = header + 1 + file[header];
-    return Arrays.copyOfRange(file, state, file.length - 32);
+    int checksum = Feature.SNAPSHOT_CRCS.isIn(format) ? Integer.BYTES : 32;
+    return Arrays.copyOfRange(file, state, file.length - checksum);
   }
 
   private static byte[] encoded(LogEntry entry) {

@@ -4,7 +4,6 @@ import dev.holdfast.file.AtomicFile;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.CodecException;
 import dev.holdfast.replica.codec.SnapshotFormat;
 import dev.holdfast.replica.codec.StateReader;
@@ -61,7 +60,7 @@ final class SnapshotFile {
   static SnapshotHeader verify(Path file) {
     try (InputStream in = open(file)) {
       long size = Files.size(file);
-      if (size < SnapshotChecksum.MAGIC_BYTES + Digest.OCTETS) {
+      if (size < SnapshotChecksum.MAGIC_BYTES) {
         throw damaged(file, "it has only %d bytes".formatted(size));
       }
       SnapshotChecksum kind = readMagic(file, in);

@@ -55,6 +55,16 @@ class SnapshotDirectoryTest {
   }
 
   @Test
+  void theSmallestSnapshotIsWhole() throws IOException {
+    SnapshotHeader header =
+        new SnapshotHeader(Formats.NEWEST, "c", new LogPosition(1, 1), new TreeMap<>());
+
+    Snapshot written = directory.write(header, State.EMPTY, WritePace.hurried());
+
+    assertThat(directory.content(written).header()).isEqualTo(header);
+  }
+
+  @Test
   void listsTheNewestFirstAndDeletesOldOnes() throws IOException {
     for (long index : new long[] {5, 100, 20}) {
       write("c", 1, index);
