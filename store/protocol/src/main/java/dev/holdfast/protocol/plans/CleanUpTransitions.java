@@ -45,10 +45,7 @@ public final class CleanUpTransitions {
     for (Plan plan : candidates) {
       Optional<Outcome.Spared> need =
           plan instanceof Plan.Sealed sealed
-              ? neededFor(state, names, coverage, sealed)
-                  .or(() ->
-                      Optional.of(Outcome.Spared.WANTED)
-                          .filter(_ -> CarriedValues.beginIn(state, sealed)))
+              ? reasonToSpare(state, names, coverage, sealed)
               : Optional.empty();
       if (need.isPresent()) {
         spared.add(new Outcome.SparedPlan(plan.generation(), need.get()));
@@ -67,6 +64,13 @@ public final class CleanUpTransitions {
         zones == state.zones() ? after : after.with(zones),
         new Outcome.CleanedUp(List.copyOf(cleaned), List.copyOf(spared), forgotten),
         events);
+  }
+
+  private static Optional<Outcome.Spared> reasonToSpare(
+      State state, NameLookup names, Coverage coverage, Plan.Sealed plan) {
+    return neededFor(state, names, coverage, plan)
+        .or(() ->
+            Optional.of(Outcome.Spared.WANTED).filter(_ -> CarriedValues.beginIn(state, plan)));
   }
 
   private static long deletedNames(Zones zones) {
