@@ -98,7 +98,6 @@ class EverydayEditsIT {
         "mail A 203.0.113.20",
         "www A 203.0.113.1 203.0.113.2");
     edit("add a host after the move", "status A 203.0.113.80");
-    nextDay();
 
     assertThat(edits).hasSize(25);
     assertThat(neededCommand)
@@ -110,9 +109,15 @@ class EverydayEditsIT {
             "delete a host at once",
             "replace the other one too",
             "move most of the zone");
+    // The delay of retirement runs only after the leader has noticed that the head is fully
+    // applied, so a day that is skipped before that does not count.
     await()
         .atMost(TestTimeouts.WAIT)
-        .until(() -> removed.stream().map(this::live).allMatch("nothing"::equals));
+        .pollInterval(Duration.ofSeconds(2))
+        .until(() -> {
+          nextDay();
+          return removed.stream().map(this::live).allMatch("nothing"::equals);
+        });
   }
 
   private void start() throws Exception {
