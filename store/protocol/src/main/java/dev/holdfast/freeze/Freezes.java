@@ -1,10 +1,10 @@
 package dev.holdfast.freeze;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.DomainName;
 import java.util.Optional;
-import org.pcollections.TreePMap;
 
 /// All freezes in force. A name or zone can be frozen before it exists.
 ///
@@ -13,11 +13,11 @@ import org.pcollections.TreePMap;
 /// @param endpoints by owner name
 public record Freezes(
     Optional<Change> store,
-    TreePMap<DomainName, ZoneFreeze> zones,
-    TreePMap<DomainName, Change> endpoints) {
+    SortedTable<DomainName, ZoneFreeze> zones,
+    SortedTable<DomainName, Change> endpoints) {
 
   public static final Freezes NONE =
-      new Freezes(Optional.empty(), TreePMap.empty(), TreePMap.empty());
+      new Freezes(Optional.empty(), SortedTable.empty(), SortedTable.empty());
 
   public Optional<Freeze> ofStore() {
     return store.map(by -> new Freeze(Area.store(), by));
@@ -48,8 +48,10 @@ public record Freezes(
 
   /// The first frozen name at or below `apex` in canonical order.
   public Optional<Freeze> firstWithin(DomainName apex) {
-    DomainName first = endpoints.ceilingKey(apex);
-    return first == null || !first.isWithin(apex) ? Optional.empty() : ofEndpoint(first);
+    return endpoints.tailMap(apex, true).keySet().stream()
+        .findFirst()
+        .filter(it -> it.isWithin(apex))
+        .flatMap(this::ofEndpoint);
   }
 
   public Freezes withStore(Optional<Change> by) {

@@ -52,17 +52,17 @@ final class StateParts {
         ofStore(after),
         (_, by) ->
             new StateRecord.Freeze(Optional.empty(), Optional.empty(), by, Optional.empty()));
-    parts.map(
+    parts.table(
         Item.FREEZE,
-        before.freezes().zones(),
-        after.freezes().zones(),
+        Optional.of(before.freezes().zones()),
+        Optional.of(after.freezes().zones()),
         (zone, freeze) ->
             new StateRecord.Freeze(
                 Optional.of(zone), Optional.empty(), freeze.by(), freeze.purpose()));
-    parts.map(
+    parts.table(
         Item.FREEZE,
-        before.freezes().endpoints(),
-        after.freezes().endpoints(),
+        Optional.of(before.freezes().endpoints()),
+        Optional.of(after.freezes().endpoints()),
         (owner, by) ->
             new StateRecord.Freeze(Optional.empty(), Optional.of(owner), by, Optional.empty()));
     parts.map(

@@ -28,8 +28,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /// Freezes and unfreezes the store, zones and endpoints, and lists the freezes.
@@ -171,7 +171,7 @@ public final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase
       return Stream.concat(store, Stream.concat(zones, endpoints)).iterator();
     }
 
-    private static Stream<Listed> zones(SortedMap<DomainName, ZoneFreeze> zones) {
+    private static Stream<Listed> zones(Map<DomainName, ZoneFreeze> zones) {
       return zones.entrySet().stream()
           .map(entry ->
               new Listed(
@@ -179,7 +179,7 @@ public final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase
                   FreezeMessages.zone(entry.getKey(), entry.getValue())));
     }
 
-    private static Stream<Listed> endpoints(SortedMap<DomainName, Change> endpoints) {
+    private static Stream<Listed> endpoints(Map<DomainName, Change> endpoints) {
       return endpoints.entrySet().stream()
           .map(entry ->
               new Listed(
