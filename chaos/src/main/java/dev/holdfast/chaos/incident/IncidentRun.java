@@ -4,19 +4,19 @@ import dev.holdfast.chaos.answer.Answer;
 import dev.holdfast.chaos.answer.AnswerJudge;
 import dev.holdfast.chaos.answer.AnswerLog;
 import dev.holdfast.chaos.answer.Stopwatch;
+import dev.holdfast.chaos.incident.outage.OutageAttempt;
+import dev.holdfast.chaos.incident.outage.OutageRules;
 import dev.holdfast.chaos.incident.report.HoldfastCounts;
 import dev.holdfast.chaos.incident.report.IncidentReport;
 import dev.holdfast.chaos.incident.report.IncidentSummary;
 import dev.holdfast.chaos.incident.report.LateWrite;
-import dev.holdfast.chaos.incident.report.LegacyCounts;
+import dev.holdfast.chaos.incident.report.OutageCounts;
 import dev.holdfast.chaos.incident.report.Recovery;
 import dev.holdfast.chaos.incident.side.HoldfastSide;
-import dev.holdfast.chaos.incident.side.LegacySide;
+import dev.holdfast.chaos.incident.side.OutageSide;
 import dev.holdfast.chaos.incident.side.Region;
 import dev.holdfast.chaos.incident.timeline.TerminalColours;
 import dev.holdfast.chaos.incident.timeline.TwoColumns;
-import dev.holdfast.chaos.legacy.LegacyAttempt;
-import dev.holdfast.chaos.legacy.LegacyRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -49,13 +49,13 @@ public final class IncidentRun {
     out.flush();
     Stopwatch stopwatch = Stopwatch.start();
     try (HoldfastSide holdfast = HoldfastSide.start(options.traces(), options.server());
-        LegacySide legacy = legacySide(options)) {
+        OutageSide outage = outageSide(options)) {
       columns.head("Holdfast", "the protocol of 2025");
-      AnswerLog log = new IncidentSchedule(List.of(holdfast, legacy), columns, stopwatch).play();
+      AnswerLog log = new IncidentSchedule(List.of(holdfast, outage), columns, stopwatch).play();
       IncidentReport report =
           new IncidentReport(
               counts(holdfast, log),
-              counts(legacy, log),
+              counts(outage, log),
               holdfast.targetCounts(),
               options.answersRequired(),
               stopwatch.elapsed());
@@ -66,11 +66,11 @@ public final class IncidentRun {
     }
   }
 
-  private static LegacySide legacySide(IncidentOptions options)
+  private static OutageSide outageSide(IncidentOptions options)
       throws IOException, InterruptedException {
     return options.server().isPresent()
-        ? LegacySide.start(LegacyRules.UNFENCED, options.server().get())
-        : LegacySide.start(LegacyRules.UNFENCED);
+        ? OutageSide.start(OutageRules.UNFENCED, options.server().get())
+        : OutageSide.start(OutageRules.UNFENCED);
   }
 
   private static HoldfastCounts counts(HoldfastSide side, AnswerLog log) {
@@ -90,18 +90,18 @@ public final class IncidentRun {
     return writes.stream().filter(kind::isInstance).count();
   }
 
-  private static LegacyCounts counts(LegacySide side, AnswerLog log) {
+  private static OutageCounts counts(OutageSide side, AnswerLog log) {
     List<String> nodes = IncidentSchedule.nodes(side);
     Map<String, Answer> last = log.latest(nodes, Region.ENDPOINT);
     Recovery recovery = side.recovery();
-    return new LegacyCounts(
+    return new OutageCounts(
         AnswerJudge.judge(log.of(nodes)),
         side.lateWrites().size(),
-        side.lateWrites().stream().filter(LegacyAttempt.Installed.class::isInstance).count(),
+        side.lateWrites().stream().filter(OutageAttempt.Installed.class::isInstance).count(),
         recovery.plans(),
         recovery.attempts(),
         recovery.rejected(),
         recovery.isImpossible() && last.containsValue(new Answer.Empty()),
-        AnswerJudge.judge(log.of(List.of(LegacySide.PROVIDER))).emptyAnswers());
+        AnswerJudge.judge(log.of(List.of(OutageSide.PROVIDER))).emptyAnswers());
   }
 }

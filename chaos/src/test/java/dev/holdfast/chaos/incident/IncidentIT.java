@@ -31,7 +31,7 @@ class IncidentIT {
     assertThat(report.holdfast().lateWrites()).isEqualTo(2);
     assertThat(report.holdfast().cleanedRefused()).isEqualTo(1);
     assertThat(report.holdfast().tally().answersByNode()).containsOnlyKeys("a", "b", "c");
-    assertThat(report.legacy().tally().backwardAnswers()).isPositive();
+    assertThat(report.outage().tally().backwardAnswers()).isPositive();
     assertThat(output.toString())
         .contains("(stale-generation)")
         .contains("NOERROR without an address")
@@ -59,7 +59,7 @@ class IncidentIT {
     assertThat(report.target().orElseThrow().refused()).isEqualTo(2);
     assertThat(report.holdfast().tally().answersByNode())
         .containsOnlyKeys("a", "b", "c", "outside");
-    assertThat(report.legacy().providerEmptyAnswers()).isPositive();
+    assertThat(report.outage().providerEmptyAnswers()).isPositive();
     assertThat(report.json()).contains("\"lateUpdatesRefused\": 2");
   }
 }

@@ -11,13 +11,13 @@ final class Criteria {
 
   static List<Criterion> criteria(IncidentReport report) {
     HoldfastCounts holdfast = report.holdfast();
-    LegacyCounts legacy = report.legacy();
-    List<Criterion> criteria = new ArrayList<>(sides(report, holdfast, legacy));
-    report.target().ifPresent(target -> criteria.addAll(provider(target, legacy)));
+    OutageCounts outage = report.outage();
+    List<Criterion> criteria = new ArrayList<>(sides(report, holdfast, outage));
+    report.target().ifPresent(target -> criteria.addAll(provider(target, outage)));
     return criteria;
   }
 
-  private static List<Criterion> provider(TargetCounts target, LegacyCounts legacy) {
+  private static List<Criterion> provider(TargetCounts target, OutageCounts outage) {
     return List.of(
         new Criterion(
             target.lateUpdates() > 0 && target.refused() == target.lateUpdates(),
@@ -28,13 +28,13 @@ final class Criteria {
             "The external DNS server has plan %d, and plan %d is the newest"
                 .formatted(target.liveGeneration(), target.newestGeneration())),
         new Criterion(
-            legacy.providerEmptyAnswers() > 0,
+            outage.providerEmptyAnswers() > 0,
             "The external DNS server of the old protocol answered without an address %d times"
-                .formatted(legacy.providerEmptyAnswers())));
+                .formatted(outage.providerEmptyAnswers())));
   }
 
   private static List<Criterion> sides(
-      IncidentReport report, HoldfastCounts holdfast, LegacyCounts legacy) {
+      IncidentReport report, HoldfastCounts holdfast, OutageCounts outage) {
     return List.of(
         enough("Holdfast", holdfast.tally(), report.answersRequired()),
         none(
@@ -55,19 +55,19 @@ final class Criteria {
             holdfast.liveGeneration() == holdfast.newestGeneration(),
             "Plan %d is live, and plan %d is the newest"
                 .formatted(holdfast.liveGeneration(), holdfast.newestGeneration())),
-        enough("The old protocol", legacy.tally(), report.answersRequired()),
+        enough("The old protocol", outage.tally(), report.answersRequired()),
         new Criterion(
-            legacy.tally().emptyAnswers() > 0,
+            outage.tally().emptyAnswers() > 0,
             "The old protocol answered without an address %d times"
-                .formatted(legacy.tally().emptyAnswers())),
+                .formatted(outage.tally().emptyAnswers())),
         new Criterion(
-            legacy.wedged(),
+            outage.wedged(),
             "The old protocol %s: of %d attempts to write %d newer plans, %d were rejected"
                 .formatted(
-                    legacy.wedged() ? "could not recover" : "was not stuck",
-                    legacy.recoveryAttempts(),
-                    legacy.recoveryPlans(),
-                    legacy.recoveryRejected())));
+                    outage.wedged() ? "could not recover" : "was not stuck",
+                    outage.recoveryAttempts(),
+                    outage.recoveryPlans(),
+                    outage.recoveryRejected())));
   }
 
   /// Cleanup keeps plans that are claimed for an external DNS server.

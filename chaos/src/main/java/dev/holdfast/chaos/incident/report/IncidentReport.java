@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param answersRequired from every node, for the result to count
 public record IncidentReport(
     HoldfastCounts holdfast,
-    LegacyCounts legacy,
+    OutageCounts outage,
     Optional<TargetCounts> target,
     long answersRequired,
     Duration took) {
@@ -46,13 +46,13 @@ public record IncidentReport(
         holdfast.heldPlansCleaned(),
         holdfast.liveGeneration(),
         holdfast.newestGeneration(),
-        json(legacy.tally()),
-        legacy.lateWrites(),
-        legacy.lateWritesTaken(),
-        legacy.wedged(),
-        legacy.recoveryPlans(),
-        legacy.recoveryAttempts(),
-        legacy.recoveryRejected(),
+        json(outage.tally()),
+        outage.lateWrites(),
+        outage.lateWritesTaken(),
+        outage.wedged(),
+        outage.recoveryPlans(),
+        outage.recoveryAttempts(),
+        outage.recoveryRejected(),
         target.map(this::json).orElse(""));
   }
 
@@ -65,7 +65,7 @@ public record IncidentReport(
         target.refused(),
         target.liveGeneration(),
         target.newestGeneration(),
-        legacy.providerEmptyAnswers());
+        outage.providerEmptyAnswers());
   }
 
   private static String json(Tally tally) {

@@ -21,9 +21,9 @@ public final class IncidentSummary {
 
   public void print(IncidentReport report) {
     HoldfastCounts holdfast = report.holdfast();
-    LegacyCounts legacy = report.legacy();
+    OutageCounts outage = report.outage();
     Tally left = holdfast.tally();
-    Tally right = legacy.tally();
+    Tally right = outage.tally();
     out.println();
     row("counted", "Holdfast", "protocol of 2025");
     row("answers", left.answers(), right.answers());
@@ -31,13 +31,13 @@ public final class IncidentSummary {
     row("  older than an earlier one", left.backwardAnswers(), right.backwardAnswers());
     row("  otherwise unexpected", left.unexpectedAnswers(), right.unexpectedAnswers());
     row("queries not answered in time", left.timeouts(), right.timeouts());
-    row("late writes tried", holdfast.lateWrites(), legacy.lateWrites());
-    row("  accepted", holdfast.lateWritesTaken(), legacy.lateWritesTaken());
+    row("late writes tried", holdfast.lateWrites(), outage.lateWrites());
+    row("  accepted", holdfast.lateWritesTaken(), outage.lateWritesTaken());
     row("  refused: stale-generation", holdfast.staleRefused(), NONE);
     row("  refused: plan-cleaned", holdfast.cleanedRefused(), NONE);
     row("newest plan, live plan", plans(holdfast), NONE);
-    row("attempts to recover", NONE, legacy.recoveryAttempts());
-    row("  rejected", NONE, legacy.recoveryRejected());
+    row("attempts to recover", NONE, outage.recoveryAttempts());
+    row("  rejected", NONE, outage.recoveryRejected());
     out.println();
     report.criteria().forEach(this::print);
     out.println();

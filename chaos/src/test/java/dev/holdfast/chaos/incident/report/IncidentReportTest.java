@@ -21,11 +21,11 @@ class IncidentReportTest {
 
   private static final HoldfastCounts SURVIVED =
       new HoldfastCounts(tally(0, 0, 0, 900), 2, 0, 1, 1, 2, 28, 28);
-  private static final LegacyCounts FAILED =
-      new LegacyCounts(tally(400, 60, 0, 900), 2, 2, 3, 54, 54, true, 0);
+  private static final OutageCounts FAILED =
+      new OutageCounts(tally(400, 60, 0, 900), 2, 2, 3, 54, 54, true, 0);
 
-  private static IncidentReport report(HoldfastCounts holdfast, LegacyCounts legacy) {
-    return new IncidentReport(holdfast, legacy, Optional.empty(), REQUIRED, Duration.ofSeconds(25));
+  private static IncidentReport report(HoldfastCounts holdfast, OutageCounts outage) {
+    return new IncidentReport(holdfast, outage, Optional.empty(), REQUIRED, Duration.ofSeconds(25));
   }
 
   private static void assertFails(IncidentReport report, String... words) {
@@ -97,14 +97,14 @@ class IncidentReportTest {
   @Test
   void anOldProtocolThatNeverAnsweredEmptyFailsIt() {
     assertFails(
-        report(SURVIVED, new LegacyCounts(tally(0, 60, 0, 900), 2, 2, 3, 54, 54, true, 0)),
+        report(SURVIVED, new OutageCounts(tally(0, 60, 0, 900), 2, 2, 3, 54, 54, true, 0)),
         "old protocol answered without an address 0 times");
   }
 
   @Test
   void anOldProtocolThatRecoversFailsIt() {
     assertFails(
-        report(SURVIVED, new LegacyCounts(FAILED.tally(), 2, 2, 3, 54, 53, false, 0)),
+        report(SURVIVED, new OutageCounts(FAILED.tally(), 2, 2, 3, 54, 53, false, 0)),
         "not stuck",
         "53");
   }
@@ -112,7 +112,7 @@ class IncidentReportTest {
   @Test
   void tooFewAnswersOfTheOldProtocolFailIt() {
     assertFails(
-        report(SURVIVED, new LegacyCounts(tally(9, 9, 0, 2), 2, 2, 3, 54, 54, true, 0)),
+        report(SURVIVED, new OutageCounts(tally(9, 9, 0, 2), 2, 2, 3, 54, 54, true, 0)),
         "The old protocol");
   }
 

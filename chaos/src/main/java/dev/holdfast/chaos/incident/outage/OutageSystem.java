@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,40 +9,40 @@ import java.util.Optional;
 
 /// A running stand-in for the old protocol: a store, its DNS server, and enactors that apply each
 /// newest plan once.
-public final class LegacySystem implements AutoCloseable {
+public final class OutageSystem implements AutoCloseable {
 
-  private final LegacyPlanStore planStore = new LegacyPlanStore();
+  private final OutagePlanStore planStore = new OutagePlanStore();
   private final List<Thread> enactors = new ArrayList<>();
-  private final LegacyRules rules;
-  private final LegacyResponder responder;
+  private final OutageRules rules;
+  private final OutageResponder responder;
 
   /// @param hooks by the enactors' names; there is one enactor for each
-  private LegacySystem(
-      LegacyRules rules, Map<String, LegacyStep.Hook> hooks, Optional<LegacyPrimary> primary)
+  private OutageSystem(
+      OutageRules rules, Map<String, OutageStep.Hook> hooks, Optional<OutagePrimary> primary)
       throws IOException {
     this.rules = rules;
-    LegacyDns dns = new LegacyDns(primary);
-    this.responder = LegacyResponder.start(dns);
+    OutageDns dns = new OutageDns(primary);
+    this.responder = OutageResponder.start(dns);
     hooks.forEach((name, hook) -> {
-      LegacyEnactor enactor = new LegacyEnactor(name, dns, planStore, rules, hook);
-      enactors.add(Thread.ofVirtual().name("legacy-enactor-" + name).unstarted(() -> run(enactor)));
+      OutageEnactor enactor = new OutageEnactor(name, dns, planStore, rules, hook);
+      enactors.add(Thread.ofVirtual().name("outage-enactor-" + name).unstarted(() -> run(enactor)));
     });
   }
 
   /// @param primary a DNS server that the enactors write to as well, if wanted
-  public static LegacySystem start(
-      LegacyRules rules, Map<String, LegacyStep.Hook> hooks, Optional<LegacyPrimary> primary)
+  public static OutageSystem start(
+      OutageRules rules, Map<String, OutageStep.Hook> hooks, Optional<OutagePrimary> primary)
       throws IOException {
-    LegacySystem standIn = new LegacySystem(rules, hooks, primary);
+    OutageSystem standIn = new OutageSystem(rules, hooks, primary);
     standIn.enactors.forEach(Thread::start);
     return standIn;
   }
 
-  private void run(LegacyEnactor enactor) {
+  private void run(OutageEnactor enactor) {
     long done = 0;
     try {
       while (true) {
-        LegacyPlan plan = planStore.awaitNewerThan(done);
+        OutagePlan plan = planStore.awaitNewerThan(done);
         enactor.pass(plan);
         done = plan.generation();
         Thread.sleep(rules.rest());
@@ -57,7 +57,7 @@ public final class LegacySystem implements AutoCloseable {
     return responder.address();
   }
 
-  public void propose(LegacyPlan plan) {
+  public void propose(OutagePlan plan) {
     planStore.put(plan);
   }
 

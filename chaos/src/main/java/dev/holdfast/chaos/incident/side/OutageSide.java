@@ -1,14 +1,14 @@
 package dev.holdfast.chaos.incident.side;
 
 import dev.holdfast.chaos.answer.Target;
+import dev.holdfast.chaos.incident.outage.OutageAttempt;
+import dev.holdfast.chaos.incident.outage.OutagePlan;
+import dev.holdfast.chaos.incident.outage.OutagePrimary;
+import dev.holdfast.chaos.incident.outage.OutageRules;
+import dev.holdfast.chaos.incident.outage.OutageStep;
+import dev.holdfast.chaos.incident.outage.OutageSystem;
 import dev.holdfast.chaos.incident.report.Recovery;
 import dev.holdfast.chaos.incident.timeline.Line;
-import dev.holdfast.chaos.legacy.LegacyAttempt;
-import dev.holdfast.chaos.legacy.LegacyPlan;
-import dev.holdfast.chaos.legacy.LegacyPrimary;
-import dev.holdfast.chaos.legacy.LegacyRules;
-import dev.holdfast.chaos.legacy.LegacyStep;
-import dev.holdfast.chaos.legacy.LegacySystem;
 import dev.holdfast.lab.NameServer;
 import java.io.IOException;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// The right column: the stand-in for the old protocol.
-public final class LegacySide implements Side {
+public final class OutageSide implements Side {
 
   public static final String NODE = "old";
 
@@ -29,42 +29,42 @@ public final class LegacySide implements Side {
   public static final String PROVIDER = "old-outside";
 
   private final EnactorHolds holds = new EnactorHolds();
-  private final StepLog<LegacyStep> stepLog = new StepLog<>();
-  private final LegacyAttempts attempts = new LegacyAttempts(stepLog);
+  private final StepLog<OutageStep> stepLog = new StepLog<>();
+  private final OutageAttempts attempts = new OutageAttempts(stepLog);
   private final Set<Long> heldPlans = new HashSet<>();
   private final Set<Long> recoveryPlans = new HashSet<>();
   private final Optional<ProviderZone> provider;
-  private final LegacySystem standIn;
+  private final OutageSystem standIn;
   private long newest;
 
-  private LegacySide(LegacyRules rules, Optional<ProviderZone> provider) throws IOException {
+  private OutageSide(OutageRules rules, Optional<ProviderZone> provider) throws IOException {
     this.provider = provider;
-    Map<String, LegacyStep.Hook> hooks = new HashMap<>();
+    Map<String, OutageStep.Hook> hooks = new HashMap<>();
     for (Actor enactor : Actor.values()) {
       hooks.put(enactor.name(), step -> reached(enactor, step));
     }
-    Optional<LegacyPrimary> primary =
-        provider.map(zone -> new LegacyPrimary(zone.address(), zone.key().tsig(), Region.ZONE));
-    this.standIn = LegacySystem.start(rules, hooks, primary);
+    Optional<OutagePrimary> primary =
+        provider.map(zone -> new OutagePrimary(zone.address(), zone.key().tsig(), Region.ZONE));
+    this.standIn = OutageSystem.start(rules, hooks, primary);
   }
 
-  public static LegacySide start(LegacyRules rules) throws IOException {
-    return new LegacySide(rules, Optional.empty());
+  public static OutageSide start(OutageRules rules) throws IOException {
+    return new OutageSide(rules, Optional.empty());
   }
 
   /// @param server a DNS server that the enactors write to as well
-  public static LegacySide start(LegacyRules rules, NameServer.Kind server)
+  public static OutageSide start(OutageRules rules, NameServer.Kind server)
       throws IOException, InterruptedException {
-    return new LegacySide(rules, Optional.of(ProviderZone.start(server)));
+    return new OutageSide(rules, Optional.of(ProviderZone.start(server)));
   }
 
-  private void reached(Actor enactor, LegacyStep step) throws InterruptedException {
+  private void reached(Actor enactor, OutageStep step) throws InterruptedException {
     stepLog.add(enactor, step);
-    if (step instanceof LegacyStep.Writing(long generation, String endpoint)
+    if (step instanceof OutageStep.Writing(long generation, String endpoint)
         && endpoint.equals(Region.ENDPOINT)) {
       holds.beforeWrite(enactor, generation);
     }
-    if (step instanceof LegacyStep.CleaningUp(long generation, var _)) {
+    if (step instanceof OutageStep.CleaningUp(long generation, var _)) {
       holds.beforeCleanUp(enactor, generation);
     }
   }
@@ -121,11 +121,11 @@ public final class LegacySide implements Side {
     holds.letLateGo();
     return List.of(
         switch (attempts.awaitLate(late)) {
-          case LegacyAttempt.Installed() -> Line.bad("A writes plan %d: accepted", late);
-          case LegacyAttempt.Fenced(long newer) ->
+          case OutageAttempt.Installed() -> Line.bad("A writes plan %d: accepted", late);
+          case OutageAttempt.Fenced(long newer) ->
               Line.good("A is refused: plan %d is older than plan %d", late, newer);
-          case LegacyAttempt.Rejected(String reason) -> Line.bad("A is rejected: %s", reason);
-          case LegacyAttempt.AlreadyThere(), LegacyAttempt.Locked() ->
+          case OutageAttempt.Rejected(String reason) -> Line.bad("A is rejected: %s", reason);
+          case OutageAttempt.AlreadyThere(), OutageAttempt.Locked() ->
               Line.plain("A writes nothing");
         });
   }
@@ -136,7 +136,7 @@ public final class LegacySide implements Side {
     holds.letCleanUpGo();
     stepLog.await(
         "cleanup to delete plan " + late,
-        LegacyStep.CleanedUp.class,
+        OutageStep.CleanedUp.class,
         (_, step) -> step.old().contains(late));
     awaitOthersDone();
     return List.of(Line.plain("cleanup deletes plan %d with its records", late));
@@ -165,14 +165,14 @@ public final class LegacySide implements Side {
   private Stream<Line> reason() {
     return attempts.with(List.of(newest)).stream()
         .filter(_ -> recoveryPlans.size() == 1)
-        .filter(LegacyAttempt.Rejected.class::isInstance)
-        .map(LegacyAttempt.Rejected.class::cast)
+        .filter(OutageAttempt.Rejected.class::isInstance)
+        .map(OutageAttempt.Rejected.class::cast)
         .limit(1)
         .map(rejected -> Line.bad("%s", rejected.reason()));
   }
 
   /// The result of each paused plan, when A tried to write it.
-  public List<LegacyAttempt> lateWrites() {
+  public List<OutageAttempt> lateWrites() {
     return attempts.late(heldPlans);
   }
 
@@ -183,7 +183,7 @@ public final class LegacySide implements Side {
 
   private void propose() {
     newest++;
-    standIn.propose(new LegacyPlan(newest, Region.ENDPOINTS, Region.addresses(newest)));
+    standIn.propose(new OutagePlan(newest, Region.ENDPOINTS, Region.addresses(newest)));
   }
 
   private void awaitOthersDone() throws InterruptedException, TimeoutException {
@@ -195,7 +195,7 @@ public final class LegacySide implements Side {
   private void awaitDone(Actor who) throws InterruptedException, TimeoutException {
     stepLog.await(
         "enactor %s to be done with plan %d".formatted(who, newest),
-        LegacyStep.Done.class,
+        OutageStep.Done.class,
         (enactor, step) -> enactor == who && step.generation() == newest);
   }
 
@@ -203,11 +203,11 @@ public final class LegacySide implements Side {
   private void awaitCleanUp(Actor who) throws InterruptedException, TimeoutException {
     stepLog.await(
         "enactor %s to have applied plan %d".formatted(who, newest),
-        LegacyStep.class,
+        OutageStep.class,
         (enactor, step) ->
             enactor == who
                 && step.generation() == newest
-                && (step instanceof LegacyStep.CleaningUp || step instanceof LegacyStep.Done));
+                && (step instanceof OutageStep.CleaningUp || step instanceof OutageStep.Done));
   }
 
   @Override

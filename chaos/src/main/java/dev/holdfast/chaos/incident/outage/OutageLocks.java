@@ -1,6 +1,6 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
-import dev.holdfast.chaos.legacy.LegacyDns.BatchResult;
+import dev.holdfast.chaos.incident.outage.OutageDns.BatchResult;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -12,16 +12,16 @@ import java.util.OptionalLong;
 /// The holder deletes exactly its lock record and creates a new one in the same batch as its
 /// change, so a batch fails as a whole if another enactor has taken the lock. That gives mutual
 /// exclusion but no order: a late enactor gets the lock too.
-final class LegacyLocks {
+final class OutageLocks {
 
   private static final String PREFIX = "_lock.";
 
-  private final LegacyDns dns;
+  private final OutageDns dns;
   private final String holder;
-  private final LegacyRules rules;
+  private final OutageRules rules;
   private final InstantSource clock;
 
-  LegacyLocks(LegacyDns dns, String holder, LegacyRules rules, InstantSource clock) {
+  OutageLocks(OutageDns dns, String holder, OutageRules rules, InstantSource clock) {
     this.dns = dns;
     this.holder = holder;
     this.rules = rules;
@@ -37,20 +37,20 @@ final class LegacyLocks {
   }
 
   /// Takes the lock of `zone` if it is free.
-  Optional<LegacyEntry.Lock> tryTake(String zone) {
+  Optional<OutageEntry.Lock> tryTake(String zone) {
     Instant now = clock.instant();
-    Optional<LegacyEntry.Lock> seen =
-        dns.read(zone, nameIn(zone)).map(LegacyEntry.Lock.class::cast);
+    Optional<OutageEntry.Lock> seen =
+        dns.read(zone, nameIn(zone)).map(OutageEntry.Lock.class::cast);
     if (seen.filter(lock -> !lock.isFree(now)).isPresent()) {
       return Optional.empty();
     }
     Instant until = now.plus(rules.lockLifetime());
-    LegacyEntry.Lock mine =
+    OutageEntry.Lock mine =
         seen.map(lock -> lock.taken(holder, until))
-            .orElse(new LegacyEntry.Lock(holder, until, OptionalLong.empty()));
-    List<LegacyChange> batch =
+            .orElse(new OutageEntry.Lock(holder, until, OptionalLong.empty()));
+    List<OutageChange> batch =
         seen.map(lock -> exchange(zone, lock, mine))
-            .orElse(List.of(new LegacyChange.Create(nameIn(zone), mine)));
+            .orElse(List.of(new OutageChange.Create(nameIn(zone), mine)));
     return switch (dns.apply(zone, batch)) {
       case BatchResult.Accepted() -> Optional.of(mine);
       case BatchResult.Rejected(var _) -> Optional.empty();
@@ -58,24 +58,24 @@ final class LegacyLocks {
   }
 
   /// The changes that release the lock, at the start of every batch of its holder.
-  List<LegacyChange> givingBack(String zone, LegacyEntry.Lock held) {
+  List<OutageChange> givingBack(String zone, OutageEntry.Lock held) {
     return exchange(zone, held, held.givenBack(clock.instant()));
   }
 
   /// As [#givingBack]; with the fence, the lock also records the plan that the batch installs.
-  List<LegacyChange> installing(String zone, LegacyEntry.Lock held, long plan) {
-    LegacyEntry.Lock free = held.givenBack(clock.instant());
+  List<OutageChange> installing(String zone, OutageEntry.Lock held, long plan) {
+    OutageEntry.Lock free = held.givenBack(clock.instant());
     return exchange(zone, held, rules.fenced() ? free.installed(plan) : free);
   }
 
   /// Does nothing if another enactor has taken the lock.
-  void giveBack(String zone, LegacyEntry.Lock held) {
+  void giveBack(String zone, OutageEntry.Lock held) {
     dns.apply(zone, givingBack(zone, held));
   }
 
-  private static List<LegacyChange> exchange(
-      String zone, LegacyEntry.Lock from, LegacyEntry.Lock to) {
+  private static List<OutageChange> exchange(
+      String zone, OutageEntry.Lock from, OutageEntry.Lock to) {
     return List.of(
-        new LegacyChange.Delete(nameIn(zone), from), new LegacyChange.Create(nameIn(zone), to));
+        new OutageChange.Delete(nameIn(zone), from), new OutageChange.Create(nameIn(zone), to));
   }
 }

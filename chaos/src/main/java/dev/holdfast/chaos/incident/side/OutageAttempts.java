@@ -1,64 +1,64 @@
 package dev.holdfast.chaos.incident.side;
 
+import dev.holdfast.chaos.incident.outage.OutageAttempt;
+import dev.holdfast.chaos.incident.outage.OutageStep;
 import dev.holdfast.chaos.incident.report.Recovery;
-import dev.holdfast.chaos.legacy.LegacyAttempt;
-import dev.holdfast.chaos.legacy.LegacyStep;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// The attempts of the old protocol's enactors at the regional endpoint, from their step log.
-record LegacyAttempts(StepLog<LegacyStep> stepLog) {
+record OutageAttempts(StepLog<OutageStep> stepLog) {
 
   /// Waits until A, released, has written the plan it had been paused with, and returns the result.
-  LegacyAttempt awaitLate(long plan) throws InterruptedException, TimeoutException {
+  OutageAttempt awaitLate(long plan) throws InterruptedException, TimeoutException {
     return stepLog
         .await(
             "enactor A to have tried to write plan " + plan,
-            LegacyStep.Settled.class,
+            OutageStep.Settled.class,
             (enactor, step) -> enactor == Actor.A && isAtRegion(step, List.of(plan)))
         .last();
   }
 
   /// The result of each of these plans, when A wrote it.
-  List<LegacyAttempt> late(Collection<Long> plans) {
+  List<OutageAttempt> late(Collection<Long> plans) {
     return stepLog
-        .steps(Actor.A, LegacyStep.Settled.class)
+        .steps(Actor.A, OutageStep.Settled.class)
         .filter(step -> isAtRegion(step, plans))
-        .map(LegacyStep.Settled::last)
+        .map(OutageStep.Settled::last)
         .toList();
   }
 
   /// All attempts of all enactors with these plans.
-  List<LegacyAttempt> with(Collection<Long> plans) {
+  List<OutageAttempt> with(Collection<Long> plans) {
     return Stream.of(Actor.values()).flatMap(enactor -> by(enactor, plans)).toList();
   }
 
-  private Stream<LegacyAttempt> by(Actor enactor, Collection<Long> plans) {
+  private Stream<OutageAttempt> by(Actor enactor, Collection<Long> plans) {
     return stepLog
-        .steps(enactor, LegacyStep.Attempted.class)
+        .steps(enactor, OutageStep.Attempted.class)
         .filter(
             step -> plans.contains(step.generation()) && step.endpoint().equals(Region.ENDPOINT))
-        .map(LegacyStep.Attempted::result);
+        .map(OutageStep.Attempted::result);
   }
 
   /// The result of the attempts to repair the endpoint with these plans.
   Recovery recovery(Collection<Long> plans) {
-    List<LegacyAttempt> attempts = with(plans);
+    List<OutageAttempt> attempts = with(plans);
     return new Recovery(
         plans.size(),
         attempts.size(),
-        attempts.stream().filter(LegacyAttempt.Rejected.class::isInstance).count(),
-        attempts.stream().filter(LegacyAttempt.Installed.class::isInstance).count(),
+        attempts.stream().filter(OutageAttempt.Rejected.class::isInstance).count(),
+        attempts.stream().filter(OutageAttempt.Installed.class::isInstance).count(),
         Stream.of(Actor.values()).filter(enactor -> isRejected(enactor, plans)).count());
   }
 
   private boolean isRejected(Actor enactor, Collection<Long> plans) {
-    return by(enactor, plans).anyMatch(LegacyAttempt.Rejected.class::isInstance);
+    return by(enactor, plans).anyMatch(OutageAttempt.Rejected.class::isInstance);
   }
 
-  private static boolean isAtRegion(LegacyStep.Settled step, Collection<Long> plans) {
+  private static boolean isAtRegion(OutageStep.Settled step, Collection<Long> plans) {
     return plans.contains(step.generation()) && step.endpoint().equals(Region.ENDPOINT);
   }
 }

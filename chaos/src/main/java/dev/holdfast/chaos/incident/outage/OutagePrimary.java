@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,8 +19,8 @@ import org.xbill.DNS.Update;
 
 /// A DNS server that the enactors of the old protocol write to. It gets each batch as one update
 /// (RFC 2136), and carries it out only if it holds exactly what the batch deletes. Locks stay in
-/// [LegacyDns]: enactors would meet at them more often if taking one took longer.
-public final class LegacyPrimary {
+/// [OutageDns]: enactors would meet at them more often if taking one took longer.
+public final class OutagePrimary {
 
   static final long TTL_SECONDS = 5;
 
@@ -28,7 +28,7 @@ public final class LegacyPrimary {
   private final SimpleResolver resolver;
 
   /// @param zone has all endpoints below it, because a CNAME cannot stand at the top of a zone
-  public LegacyPrimary(InetSocketAddress server, TSIG key, String zone) {
+  public OutagePrimary(InetSocketAddress server, TSIG key, String zone) {
     this.zone = name(zone);
     this.resolver = new SimpleResolver(server);
     resolver.setTCP(true);
@@ -38,9 +38,9 @@ public final class LegacyPrimary {
   /// Sends a batch.
   ///
   /// @return why the server did not carry it out; empty if it did
-  Optional<String> send(List<LegacyChange> batch) {
-    List<LegacyChange> records =
-        batch.stream().filter(change -> !LegacyLocks.isLock(change.name())).toList();
+  Optional<String> send(List<OutageChange> batch) {
+    List<OutageChange> records =
+        batch.stream().filter(change -> !OutageLocks.isLock(change.name())).toList();
     if (records.isEmpty()) {
       return Optional.empty();
     }
@@ -54,20 +54,20 @@ public final class LegacyPrimary {
     }
   }
 
-  private Update update(List<LegacyChange> batch) {
+  private Update update(List<OutageChange> batch) {
     Update update = new Update(zone);
-    for (LegacyChange change : batch) {
+    for (OutageChange change : batch) {
       Name owner = name(change.name());
       switch (change) {
-        case LegacyChange.Delete(var _, LegacyEntry exactly) -> {
+        case OutageChange.Delete(var _, OutageEntry exactly) -> {
           records(owner, exactly, 0).forEach(update::present);
           update.delete(owner);
         }
-        case LegacyChange.Create(var _, LegacyEntry entry) -> {
+        case OutageChange.Create(var _, OutageEntry entry) -> {
           update.absent(owner);
           records(owner, entry, TTL_SECONDS).forEach(update::add);
         }
-        case LegacyChange.Upsert(var _, LegacyEntry entry) -> {
+        case OutageChange.Upsert(var _, OutageEntry entry) -> {
           update.delete(owner);
           records(owner, entry, TTL_SECONDS).forEach(update::add);
         }
@@ -77,16 +77,16 @@ public final class LegacyPrimary {
   }
 
   /// @param ttl 0 in a condition
-  private static List<Record> records(Name owner, LegacyEntry entry, long ttl) {
+  private static List<Record> records(Name owner, OutageEntry entry, long ttl) {
     return switch (entry) {
-      case LegacyEntry.Addresses(List<String> addresses) ->
+      case OutageEntry.Addresses(List<String> addresses) ->
           addresses.stream()
               .map(InetAddress::ofLiteral)
               .map(one -> record(owner, one, ttl))
               .toList();
-      case LegacyEntry.Alias(String target) ->
+      case OutageEntry.Alias(String target) ->
           List.of(new CNAMERecord(owner, DClass.IN, ttl, name(target)));
-      case LegacyEntry.Lock _ -> throw new IllegalArgumentException(owner + " is a lock");
+      case OutageEntry.Lock _ -> throw new IllegalArgumentException(owner + " is a lock");
     };
   }
 

@@ -1,27 +1,27 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
-import dev.holdfast.chaos.legacy.LegacyDns.BatchResult;
+import dev.holdfast.chaos.incident.outage.OutageDns.BatchResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Cleanup of the old protocol: deletes plans many generations older than the one just applied,
 /// with their records. It checks nothing but their age.
-final class LegacyCleanUp {
+final class OutageCleanUp {
 
-  private final LegacyDns dns;
-  private final LegacyPlanStore planStore;
-  private final LegacyLocks locks;
-  private final LegacyRules rules;
+  private final OutageDns dns;
+  private final OutagePlanStore planStore;
+  private final OutageLocks locks;
+  private final OutageRules rules;
 
-  LegacyCleanUp(LegacyDns dns, LegacyPlanStore planStore, LegacyLocks locks, LegacyRules rules) {
+  OutageCleanUp(OutageDns dns, OutagePlanStore planStore, OutageLocks locks, OutageRules rules) {
     this.dns = dns;
     this.planStore = planStore;
     this.locks = locks;
     this.rules = rules;
   }
 
-  List<LegacyPlan> decide(LegacyPlan applied) {
+  List<OutagePlan> decide(OutagePlan applied) {
     return planStore.olderThan(applied.generation() - rules.keptGenerations());
   }
 
@@ -29,7 +29,7 @@ final class LegacyCleanUp {
   /// cleanup.
   ///
   /// @return whether it was deleted
-  boolean delete(LegacyPlan plan) {
+  boolean delete(OutagePlan plan) {
     boolean gone = true;
     for (String endpoint : plan.endpoints()) {
       gone &= deleteRecords(plan.generation(), endpoint);
@@ -41,14 +41,14 @@ final class LegacyCleanUp {
   }
 
   private boolean deleteRecords(long generation, String endpoint) {
-    Optional<LegacyEntry.Lock> lock = locks.tryTake(endpoint);
+    Optional<OutageEntry.Lock> lock = locks.tryTake(endpoint);
     if (lock.isEmpty()) {
       return false;
     }
-    String name = LegacyInstall.planName(generation, endpoint);
-    List<LegacyChange> batch = new ArrayList<>(locks.givingBack(endpoint, lock.get()));
+    String name = OutageInstall.planName(generation, endpoint);
+    List<OutageChange> batch = new ArrayList<>(locks.givingBack(endpoint, lock.get()));
     dns.read(endpoint, name)
-        .ifPresent(records -> batch.add(new LegacyChange.Delete(name, records)));
+        .ifPresent(records -> batch.add(new OutageChange.Delete(name, records)));
     return switch (dns.apply(endpoint, batch)) {
       case BatchResult.Accepted() -> true;
       case BatchResult.Rejected(var _) -> false;

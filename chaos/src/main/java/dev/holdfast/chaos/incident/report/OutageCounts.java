@@ -13,7 +13,7 @@ import dev.holdfast.chaos.answer.Tally;
 /// @param wedged whether the endpoint answered without an address and every attempt was rejected
 /// @param providerEmptyAnswers answers without an address of the DNS server beside the stand-in, if
 ///   there is one
-public record LegacyCounts(
+public record OutageCounts(
     Tally tally,
     long lateWrites,
     long lateWritesTaken,

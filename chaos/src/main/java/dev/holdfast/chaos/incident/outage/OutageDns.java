@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.util.HashMap;
 import java.util.List;
@@ -9,13 +9,13 @@ import java.util.Optional;
 ///
 /// The target of an alias must exist when the alias is written. If it is deleted later, the alias
 /// stays and answers without an address.
-final class LegacyDns {
+final class OutageDns {
 
-  private final Map<String, Map<String, LegacyEntry>> zones = new HashMap<>();
-  private final Optional<LegacyPrimary> primary;
+  private final Map<String, Map<String, OutageEntry>> zones = new HashMap<>();
+  private final Optional<OutagePrimary> primary;
 
   /// @param primary a DNS server that holds the same records, if wanted
-  LegacyDns(Optional<LegacyPrimary> primary) {
+  OutageDns(Optional<OutagePrimary> primary) {
     this.primary = primary;
   }
 
@@ -35,13 +35,13 @@ final class LegacyDns {
     }
   }
 
-  synchronized BatchResult apply(String zone, List<LegacyChange> batch) {
-    Map<String, LegacyEntry> draft = new HashMap<>(zones.getOrDefault(zone, Map.of()));
+  synchronized BatchResult apply(String zone, List<OutageChange> batch) {
+    Map<String, OutageEntry> draft = new HashMap<>(zones.getOrDefault(zone, Map.of()));
     try {
-      for (LegacyChange change : batch) {
+      for (OutageChange change : batch) {
         apply(change, draft);
       }
-      for (LegacyChange change : batch) {
+      for (OutageChange change : batch) {
         checkAlias(change, draft);
       }
     } catch (Unacceptable reason) {
@@ -55,34 +55,34 @@ final class LegacyDns {
     return new BatchResult.Accepted();
   }
 
-  private static void apply(LegacyChange change, Map<String, LegacyEntry> draft)
+  private static void apply(OutageChange change, Map<String, OutageEntry> draft)
       throws Unacceptable {
     switch (change) {
-      case LegacyChange.Delete(String name, LegacyEntry exactly) -> {
+      case OutageChange.Delete(String name, OutageEntry exactly) -> {
         if (!draft.remove(name, exactly)) {
           throw new Unacceptable("%s does not hold what is to be deleted".formatted(name));
         }
       }
-      case LegacyChange.Create(String name, LegacyEntry entry) -> {
+      case OutageChange.Create(String name, OutageEntry entry) -> {
         if (draft.putIfAbsent(name, entry) != null) {
           throw new Unacceptable("%s exists already".formatted(name));
         }
       }
-      case LegacyChange.Upsert(String name, LegacyEntry entry) -> draft.put(name, entry);
+      case OutageChange.Upsert(String name, OutageEntry entry) -> draft.put(name, entry);
     }
   }
 
-  private static void checkAlias(LegacyChange change, Map<String, LegacyEntry> draft)
+  private static void checkAlias(OutageChange change, Map<String, OutageEntry> draft)
       throws Unacceptable {
-    if (draft.get(change.name()) instanceof LegacyEntry.Alias(String target)
-        && !(change instanceof LegacyChange.Delete)
+    if (draft.get(change.name()) instanceof OutageEntry.Alias(String target)
+        && !(change instanceof OutageChange.Delete)
         && !draft.containsKey(target)) {
       throw new Unacceptable(
           "%s cannot point at %s, which does not exist".formatted(change.name(), target));
     }
   }
 
-  synchronized Optional<LegacyEntry> read(String zone, String name) {
+  synchronized Optional<OutageEntry> read(String zone, String name) {
     return Optional.ofNullable(zones.getOrDefault(zone, Map.of()).get(name));
   }
 
@@ -90,18 +90,18 @@ final class LegacyDns {
   ///
   /// @return empty if the name does not exist
   synchronized Optional<List<String>> resolve(String name) {
-    Map<String, LegacyEntry> zone = zones.getOrDefault(name, Map.of());
+    Map<String, OutageEntry> zone = zones.getOrDefault(name, Map.of());
     return Optional.ofNullable(zone.get(name)).map(entry -> addresses(entry, zone));
   }
 
-  private static List<String> addresses(LegacyEntry entry, Map<String, LegacyEntry> zone) {
+  private static List<String> addresses(OutageEntry entry, Map<String, OutageEntry> zone) {
     return switch (entry) {
-      case LegacyEntry.Addresses(List<String> addresses) -> addresses;
-      case LegacyEntry.Alias(String target) ->
+      case OutageEntry.Addresses(List<String> addresses) -> addresses;
+      case OutageEntry.Alias(String target) ->
           Optional.ofNullable(zone.get(target))
               .map(aimed -> addresses(aimed, zone))
               .orElse(List.of());
-      case LegacyEntry.Lock _ -> List.of();
+      case OutageEntry.Lock _ -> List.of();
     };
   }
 }

@@ -1,6 +1,6 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
-import dev.holdfast.chaos.legacy.LegacyDns.BatchResult;
+import dev.holdfast.chaos.incident.outage.OutageDns.BatchResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,12 +11,12 @@ import java.util.OptionalLong;
 /// The plan's addresses are at a name of their own in the endpoint's zone, and the endpoint is an
 /// alias of that name. The batch writes the addresses, points the endpoint to them, and points the
 /// rollback record to the endpoint's last target.
-final class LegacyInstall {
+final class OutageInstall {
 
-  private final LegacyDns dns;
-  private final LegacyLocks locks;
+  private final OutageDns dns;
+  private final OutageLocks locks;
 
-  LegacyInstall(LegacyDns dns, LegacyLocks locks) {
+  OutageInstall(OutageDns dns, OutageLocks locks) {
     this.dns = dns;
     this.locks = locks;
   }
@@ -30,9 +30,9 @@ final class LegacyInstall {
   }
 
   /// The live generation of `endpoint`, read from its alias; empty without an alias.
-  static OptionalLong liveGeneration(LegacyDns dns, String endpoint) {
+  static OptionalLong liveGeneration(OutageDns dns, String endpoint) {
     return dns.read(endpoint, endpoint)
-        .map(entry -> OptionalLong.of(generationOf(((LegacyEntry.Alias) entry).target())))
+        .map(entry -> OptionalLong.of(generationOf(((OutageEntry.Alias) entry).target())))
         .orElse(OptionalLong.empty());
   }
 
@@ -40,45 +40,45 @@ final class LegacyInstall {
     return Long.parseLong(planName.substring("plan-".length(), planName.indexOf('.')));
   }
 
-  LegacyAttempt attempt(LegacyPlan plan, String endpoint) {
-    Optional<LegacyEntry.Lock> lock = locks.tryTake(endpoint);
+  OutageAttempt attempt(OutagePlan plan, String endpoint) {
+    Optional<OutageEntry.Lock> lock = locks.tryTake(endpoint);
     if (lock.isEmpty()) {
-      return new LegacyAttempt.Locked();
+      return new OutageAttempt.Locked();
     }
-    LegacyAttempt result = underLock(plan, endpoint, lock.get());
-    if (!(result instanceof LegacyAttempt.Installed)) {
+    OutageAttempt result = underLock(plan, endpoint, lock.get());
+    if (!(result instanceof OutageAttempt.Installed)) {
       locks.giveBack(endpoint, lock.get());
     }
     return result;
   }
 
-  private LegacyAttempt underLock(LegacyPlan plan, String endpoint, LegacyEntry.Lock lock) {
+  private OutageAttempt underLock(OutagePlan plan, String endpoint, OutageEntry.Lock lock) {
     long generation = plan.generation();
     OptionalLong live = liveGeneration(dns, endpoint);
     if (live.isPresent() && live.getAsLong() == generation) {
-      return new LegacyAttempt.AlreadyThere();
+      return new OutageAttempt.AlreadyThere();
     }
     // The fence. This is the lock record that the batch replaces, so no other plan can have been
     // installed in between. Without the fence no lock record has a generation.
     if (lock.generation().isPresent() && lock.generation().getAsLong() > generation) {
-      return new LegacyAttempt.Fenced(lock.generation().getAsLong());
+      return new OutageAttempt.Fenced(lock.generation().getAsLong());
     }
     return switch (dns.apply(endpoint, batch(plan, endpoint, lock, live))) {
-      case BatchResult.Accepted() -> new LegacyAttempt.Installed();
-      case BatchResult.Rejected(String reason) -> new LegacyAttempt.Rejected(reason);
+      case BatchResult.Accepted() -> new OutageAttempt.Installed();
+      case BatchResult.Rejected(String reason) -> new OutageAttempt.Rejected(reason);
     };
   }
 
-  private List<LegacyChange> batch(
-      LegacyPlan plan, String endpoint, LegacyEntry.Lock lock, OptionalLong live) {
+  private List<OutageChange> batch(
+      OutagePlan plan, String endpoint, OutageEntry.Lock lock, OptionalLong live) {
     String planName = planName(plan.generation(), endpoint);
-    List<LegacyChange> batch = new ArrayList<>(locks.installing(endpoint, lock, plan.generation()));
-    batch.add(new LegacyChange.Upsert(planName, new LegacyEntry.Addresses(plan.addresses())));
+    List<OutageChange> batch = new ArrayList<>(locks.installing(endpoint, lock, plan.generation()));
+    batch.add(new OutageChange.Upsert(planName, new OutageEntry.Addresses(plan.addresses())));
     live.ifPresent(before ->
         batch.add(
-            new LegacyChange.Upsert(
-                rollbackName(endpoint), new LegacyEntry.Alias(planName(before, endpoint)))));
-    batch.add(new LegacyChange.Upsert(endpoint, new LegacyEntry.Alias(planName)));
+            new OutageChange.Upsert(
+                rollbackName(endpoint), new OutageEntry.Alias(planName(before, endpoint)))));
+    batch.add(new OutageChange.Upsert(endpoint, new OutageEntry.Alias(planName)));
     return batch;
   }
 }

@@ -1,8 +1,8 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.chaos.legacy.LegacyDns.BatchResult;
+import dev.holdfast.chaos.incident.outage.OutageDns.BatchResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,19 +10,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The old lock gives mutual exclusion and expires, but gives no order.
-class LegacyLocksTest {
+class OutageLocksTest {
 
   private static final String ZONE = "region.db.example.";
-  private static final LegacyRules RULES = LegacyRules.UNFENCED;
+  private static final OutageRules RULES = OutageRules.UNFENCED;
 
-  private final LegacyDns dns = new LegacyDns(Optional.empty());
+  private final OutageDns dns = new OutageDns(Optional.empty());
   private Instant now = Instant.parse("2025-10-20T06:48:00Z");
-  private final LegacyLocks byA = new LegacyLocks(dns, "A", RULES, () -> now);
-  private final LegacyLocks byB = new LegacyLocks(dns, "B", RULES, () -> now);
+  private final OutageLocks byA = new OutageLocks(dns, "A", RULES, () -> now);
+  private final OutageLocks byB = new OutageLocks(dns, "B", RULES, () -> now);
 
-  private BatchResult write(LegacyLocks locks, LegacyEntry.Lock lock) {
-    List<LegacyChange> batch = new ArrayList<>(locks.installing(ZONE, lock, 1));
-    batch.add(new LegacyChange.Upsert(ZONE, new LegacyEntry.Addresses(List.of("198.18.0.1"))));
+  private BatchResult write(OutageLocks locks, OutageEntry.Lock lock) {
+    List<OutageChange> batch = new ArrayList<>(locks.installing(ZONE, lock, 1));
+    batch.add(new OutageChange.Upsert(ZONE, new OutageEntry.Addresses(List.of("198.18.0.1"))));
     return dns.apply(ZONE, batch);
   }
 
@@ -40,7 +40,7 @@ class LegacyLocksTest {
 
   @Test
   void aBatchFailsIfAnotherEnactorTookItsExpiredLock() {
-    LegacyEntry.Lock ofA = byA.tryTake(ZONE).orElseThrow();
+    OutageEntry.Lock ofA = byA.tryTake(ZONE).orElseThrow();
     now = now.plus(RULES.lockLifetime());
     assertThat(byB.tryTake(ZONE)).isPresent();
 
@@ -57,7 +57,7 @@ class LegacyLocksTest {
 
   @Test
   void aFencedLockHoldsTheGeneration() {
-    LegacyLocks fenced = new LegacyLocks(dns, "C", RULES.withFence(), () -> now);
+    OutageLocks fenced = new OutageLocks(dns, "C", RULES.withFence(), () -> now);
     write(fenced, fenced.tryTake(ZONE).orElseThrow());
 
     assertThat(fenced.tryTake(ZONE).orElseThrow().generation()).hasValue(1);

@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,25 +16,25 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/// Answers DNS queries for addresses from a [LegacyDns], over UDP on a loopback port. It supports
+/// Answers DNS queries for addresses from a [OutageDns], over UDP on a loopback port. It supports
 /// only what the stand-in needs.
-final class LegacyResponder implements AutoCloseable {
+final class OutageResponder implements AutoCloseable {
 
   private static final int QUERY_OCTETS_MAX = 512;
 
-  private final LegacyDns dns;
+  private final OutageDns dns;
   private final DatagramSocket socket;
   private final Thread thread;
 
-  private LegacyResponder(LegacyDns dns, DatagramSocket socket) {
+  private OutageResponder(OutageDns dns, DatagramSocket socket) {
     this.dns = dns;
     this.socket = socket;
-    this.thread = Thread.ofVirtual().name("legacy-responder").unstarted(this::serve);
+    this.thread = Thread.ofVirtual().name("outage-responder").unstarted(this::serve);
   }
 
-  static LegacyResponder start(LegacyDns dns) throws IOException {
+  static OutageResponder start(OutageDns dns) throws IOException {
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    LegacyResponder responder = new LegacyResponder(dns, new DatagramSocket(anyPort));
+    OutageResponder responder = new OutageResponder(dns, new DatagramSocket(anyPort));
     responder.thread.start();
     return responder;
   }
@@ -73,7 +73,7 @@ final class LegacyResponder implements AutoCloseable {
     found.orElse(List.of()).stream()
         .map(InetAddress::ofLiteral)
         .map(
-            address -> LegacyPrimary.record(question.getName(), address, LegacyPrimary.TTL_SECONDS))
+            address -> OutagePrimary.record(question.getName(), address, OutagePrimary.TTL_SECONDS))
         .filter(record -> record.getType() == question.getType())
         .forEach(record -> response.addRecord(record, Section.ANSWER));
     return response.toWire();

@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.util.List;
 
@@ -6,8 +6,8 @@ import java.util.List;
 ///
 /// @param endpoints in the order in which enactors write them
 /// @param addresses of both families
-public record LegacyPlan(long generation, List<String> endpoints, List<String> addresses) {
-  public LegacyPlan {
+public record OutagePlan(long generation, List<String> endpoints, List<String> addresses) {
+  public OutagePlan {
     endpoints = List.copyOf(endpoints);
     addresses = List.copyOf(addresses);
   }

@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.time.Duration;
 
@@ -13,7 +13,7 @@ import java.time.Duration;
 ///   with the next
 /// @param backOff before the second attempt; doubled before each further one
 /// @param rest from the end of a pass to the next search for a newer plan
-public record LegacyRules(
+public record OutageRules(
     boolean fenced,
     int keptGenerations,
     Duration lockLifetime,
@@ -22,12 +22,12 @@ public record LegacyRules(
     Duration rest) {
 
   /// The settings of the outage.
-  public static final LegacyRules UNFENCED =
-      new LegacyRules(
+  public static final OutageRules UNFENCED =
+      new OutageRules(
           false, 10, Duration.ofSeconds(2), 6, Duration.ofMillis(10), Duration.ofMillis(400));
 
   /// The same settings with the comparison in the write.
-  public LegacyRules withFence() {
-    return new LegacyRules(true, keptGenerations, lockLifetime, attempts, backOff, rest);
+  public OutageRules withFence() {
+    return new OutageRules(true, keptGenerations, lockLifetime, attempts, backOff, rest);
   }
 }

@@ -1,20 +1,20 @@
-package dev.holdfast.chaos.legacy;
+package dev.holdfast.chaos.incident.outage;
 
 import java.util.List;
 import java.util.TreeMap;
 
 /// The plans that the planner has stored, for enactors and cleanup.
-final class LegacyPlanStore {
+final class OutagePlanStore {
 
-  private final TreeMap<Long, LegacyPlan> plans = new TreeMap<>();
+  private final TreeMap<Long, OutagePlan> plans = new TreeMap<>();
 
-  synchronized void put(LegacyPlan plan) {
+  synchronized void put(OutagePlan plan) {
     plans.put(plan.generation(), plan);
     notifyAll();
   }
 
   /// Waits for a plan newer than `generation`, and returns the newest.
-  synchronized LegacyPlan awaitNewerThan(long generation) throws InterruptedException {
+  synchronized OutagePlan awaitNewerThan(long generation) throws InterruptedException {
     while (plans.isEmpty() || plans.lastKey() <= generation) {
       wait();
     }
@@ -22,7 +22,7 @@ final class LegacyPlanStore {
   }
 
   /// Plans of generations below `generation`, oldest first.
-  synchronized List<LegacyPlan> olderThan(long generation) {
+  synchronized List<OutagePlan> olderThan(long generation) {
     return List.copyOf(plans.headMap(generation).values());
   }
 

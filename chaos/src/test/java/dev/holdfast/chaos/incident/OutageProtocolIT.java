@@ -8,12 +8,12 @@ import dev.holdfast.chaos.answer.AnswerLog;
 import dev.holdfast.chaos.answer.Observer;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.answer.Tally;
-import dev.holdfast.chaos.incident.side.LegacySide;
+import dev.holdfast.chaos.incident.outage.OutageAttempt;
+import dev.holdfast.chaos.incident.outage.OutageRules;
+import dev.holdfast.chaos.incident.side.OutageSide;
 import dev.holdfast.chaos.incident.side.Region;
 import dev.holdfast.chaos.incident.timeline.Line;
 import dev.holdfast.chaos.incident.timeline.Timeline;
-import dev.holdfast.chaos.legacy.LegacyAttempt;
-import dev.holdfast.chaos.legacy.LegacyRules;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,9 +25,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// nor with the fence in its writes.
 @Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
-class LegacyIncidentIT {
+class OutageProtocolIT {
 
-  private static final List<String> NODES = List.of(LegacySide.NODE);
+  private static final List<String> NODES = List.of(OutageSide.NODE);
 
   private final Timeline noTimeline =
       new Timeline() {
@@ -40,34 +40,34 @@ class LegacyIncidentIT {
 
   @Test
   void theOldProtocolGoesBackAnswersEmptyAndCannotRecover() throws Exception {
-    try (LegacySide side = LegacySide.start(LegacyRules.UNFENCED)) {
+    try (OutageSide side = OutageSide.start(OutageRules.UNFENCED)) {
       AnswerLog log = new IncidentSchedule(List.of(side), noTimeline, Stopwatch.start()).play();
 
       Tally tally = AnswerJudge.judge(log.of(NODES));
       assertThat(tally.backwardAnswers()).as("%s", tally).isPositive();
       assertThat(tally.emptyAnswers()).as("%s", tally).isPositive();
       assertThat(tally.unexpectedAnswers()).as("%s", tally).isZero();
-      assertThat(side.lateWrites()).hasSize(2).hasOnlyElementsOfType(LegacyAttempt.Installed.class);
+      assertThat(side.lateWrites()).hasSize(2).hasOnlyElementsOfType(OutageAttempt.Installed.class);
       assertThat(side.recovery().isImpossible()).as("%s", side.recovery()).isTrue();
       assertThat(log.latest(NODES, Region.ENDPOINT))
-          .containsEntry(LegacySide.NODE, new Answer.Empty());
+          .containsEntry(OutageSide.NODE, new Answer.Empty());
     }
   }
 
   @Test
   void theOldProtocolWithAFenceSurvivesTheSameIncident() throws Exception {
-    try (LegacySide side = LegacySide.start(LegacyRules.UNFENCED.withFence())) {
+    try (OutageSide side = OutageSide.start(OutageRules.UNFENCED.withFence())) {
       AnswerLog log = new IncidentSchedule(List.of(side), noTimeline, Stopwatch.start()).play();
 
       assertNothingWrong(AnswerJudge.judge(log.of(NODES)));
-      assertThat(side.lateWrites()).hasSize(2).hasOnlyElementsOfType(LegacyAttempt.Fenced.class);
+      assertThat(side.lateWrites()).hasSize(2).hasOnlyElementsOfType(OutageAttempt.Fenced.class);
       assertThat(side.recovery().installed()).as("%s", side.recovery()).isPositive();
     }
   }
 
   @Test
   void theOldProtocolWorksWithoutALateEnactor() throws Exception {
-    try (LegacySide side = LegacySide.start(LegacyRules.UNFENCED)) {
+    try (OutageSide side = OutageSide.start(OutageRules.UNFENCED)) {
       side.open();
       AnswerLog log = advance(side, 25);
 
@@ -76,7 +76,7 @@ class LegacyIncidentIT {
     }
   }
 
-  private static AnswerLog advance(LegacySide side, int plans) throws Exception {
+  private static AnswerLog advance(OutageSide side, int plans) throws Exception {
     Observer.Pace pace = new Observer.Pace(Duration.ofMillis(4), Duration.ofSeconds(1));
     try (Observer observer =
         Observer.start(side.targets(), Region.QUESTIONS, pace, Stopwatch.start())) {
