@@ -25,7 +25,6 @@ public final class RepeatedWork implements Runnable {
   /// for work and have had no chance to succeed.
   private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_PAUSE_BITS = 10;
 
   private static final Set<RepeatedWork> FAILING = ConcurrentHashMap.newKeySet();
@@ -33,9 +32,9 @@ public final class RepeatedWork implements Runnable {
   private final String name;
   private final Turn turn;
   private final boolean isOptional;
+  private final LogLimit failureLines = LogLimit.oncePerMinute();
   private int failures;
   private long failedNanos;
-  private long loggedNanos = System.nanoTime() - LOG_EVERY_NANOS;
   private volatile long failingUntilNanos;
   private volatile String reason = "";
 
@@ -125,14 +124,17 @@ public final class RepeatedWork implements Runnable {
       failingUntilNanos = now + Math.max(REMEMBERED_NANOS, 2 * pause);
       FAILING.add(this);
     }
-    if (now - loggedNanos >= LOG_EVERY_NANOS) {
-      loggedNanos = now;
+    failureLines.log(leftOut -> {
       if (isOptional) {
-        log.warn("{} failed and is repeated; the service does not depend on it", name, failure);
+        log.warn(
+            "{} failed and is repeated; the service does not depend on it{}",
+            name,
+            leftOut,
+            failure);
       } else {
-        log.error("{} failed and is repeated", name, failure);
+        log.error("{} failed and is repeated{}", name, leftOut, failure);
       }
-    }
+    });
   }
 
   private void pause() {

@@ -1,8 +1,10 @@
 package dev.holdfast.tls;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.contract.Plural;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /// Warns that a certificate expires soon: once a day in the last tenth of its validity.
@@ -14,16 +16,21 @@ final class ExpiryWarning {
   private static final int LAST_PART = 10;
   private static final Duration AGAIN_AFTER = Duration.ofDays(1);
 
-  private Optional<Instant> lastWarning = Optional.empty();
+  private final InstantSource clock;
+  private final LogLimit limit;
+
+  ExpiryWarning(InstantSource clock) {
+    this.clock = clock;
+    this.limit = LogLimit.of(1, AGAIN_AFTER, clock);
+  }
 
   /// The warning to log now, if any, for a certificate valid from `begin` to `end`.
-  Optional<String> check(Instant begin, Instant end, Instant now) {
+  Optional<String> check(Instant begin, Instant end) {
+    Instant now = clock.instant();
     Instant near = end.minus(Duration.between(begin, end).dividedBy(LAST_PART));
-    boolean warnedLately = lastWarning.filter(at -> now.isBefore(at.plus(AGAIN_AFTER))).isPresent();
-    if (now.isBefore(near) || warnedLately) {
+    if (now.isBefore(near) || limit.next().isEmpty()) {
       return Optional.empty();
     }
-    lastWarning = Optional.of(now);
     return Optional.of(
         now.isBefore(end)
             ? "expires at %s, in %s".formatted(end, text(now, end))

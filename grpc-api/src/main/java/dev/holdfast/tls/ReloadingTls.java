@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,7 +35,7 @@ public final class ReloadingTls implements AutoCloseable {
   private final AdvancedTlsX509TrustManager trust;
   private final ScheduledExecutorService poller =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("certificates"));
-  private final ExpiryWarning nearEnd = new ExpiryWarning();
+  private final ExpiryWarning nearEnd = new ExpiryWarning(InstantSource.system());
   private volatile TlsMaterial loaded;
   private List<Object> seen;
   private List<Object> loggedFailure = List.of();
@@ -98,7 +99,7 @@ public final class ReloadingTls implements AutoCloseable {
 
   private synchronized void warnOfEnd(TlsMaterial.Own own) {
     nearEnd
-        .check(own.begin(), own.end(), Instant.now())
+        .check(own.begin(), own.end())
         .ifPresent(warning ->
             log.warn(
                 "The certificate of {} {}. Replace its files; they are reloaded automatically",

@@ -13,10 +13,12 @@ class ExpiryWarningTest {
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
   private static final Instant END = BEGIN.plus(Duration.ofDays(100));
 
-  private final ExpiryWarning warning = new ExpiryWarning();
+  private Instant now = BEGIN;
+  private final ExpiryWarning warning = new ExpiryWarning(() -> now);
 
   private Optional<String> after(Duration passed) {
-    return warning.check(BEGIN, END, BEGIN.plus(passed));
+    now = BEGIN.plus(passed);
+    return warning.check(BEGIN, END);
   }
 
   @Test

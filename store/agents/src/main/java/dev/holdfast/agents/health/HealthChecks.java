@@ -2,6 +2,7 @@ package dev.holdfast.agents.health;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.holdfast.agents.health.BackendState.Health;
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -76,6 +78,9 @@ public final class HealthChecks implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
 
+  /// How many lines of one kind are logged in ten seconds.
+  static final int MAX_LINES_PER_KIND = 100;
+
   private final Duration interval;
   private final Duration timeout;
   private final Probe probe;
@@ -84,11 +89,11 @@ public final class HealthChecks implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Queue healthy;
   private final Queue others;
-  private final LogBudget newlyUp = new LogBudget(log, "are up at their first check");
-  private final LogBudget newlyDown = new LogBudget(log, "are down from their first check on");
-  private final LogBudget cameUp = new LogBudget(log, "came up");
-  private final LogBudget wentDown = new LogBudget(log, "went down");
-  private final LogBudget keptWeight = new LogBudget(log, "keep their weights");
+  private final BackendLines newlyUp = new BackendLines("are up at their first check");
+  private final BackendLines newlyDown = new BackendLines("are down from their first check on");
+  private final BackendLines cameUp = new BackendLines("came up");
+  private final BackendLines wentDown = new BackendLines("went down");
+  private final BackendLines keptWeight = new BackendLines("keep their weights");
   private volatile Consumer<HealthCheck> listener = _ -> {};
   private volatile TargetResolver resolver = TargetResolver.NONE;
   private volatile List<Network> networks = List.of();
@@ -305,7 +310,7 @@ public final class HealthChecks implements AutoCloseable {
 
   private void summarise() throws InterruptedException {
     Thread.sleep(Duration.ofSeconds(1));
-    List.of(newlyUp, newlyDown, cameUp, wentDown, keptWeight).forEach(LogBudget::summarise);
+    List.of(newlyUp, newlyDown, cameUp, wentDown, keptWeight).forEach(BackendLines::summarise);
   }
 
   /// Passes each check whose [#result] has changed, is confirmed or is withdrawn to `listener`,
@@ -702,5 +707,33 @@ public final class HealthChecks implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+  }
+
+  /// The log lines of one kind about backends, of which a start or a mass failure has very many.
+  ///
+  /// @param kind completes the phrase "Further backends that ..."
+  private record BackendLines(String kind, LogLimit limit) {
+
+    BackendLines(String kind) {
+      this(kind, new LogLimit(MAX_LINES_PER_KIND, Duration.ofSeconds(10), System::nanoTime));
+    }
+
+    /// Counts a line and returns whether to log it.
+    boolean allows() {
+      OptionalLong suppressed = limit.next();
+      suppressed.ifPresent(this::report);
+      return suppressed.isPresent();
+    }
+
+    void summarise() {
+      report(limit.takeSuppressedAfterPeriod());
+    }
+
+    private void report(long suppressed) {
+      if (suppressed > 0) {
+        log.warn(
+            "Further backends that {}: {}; 'holdfast health' shows them all", kind, suppressed);
+      }
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
@@ -76,12 +77,12 @@ final class DriftingNames {
 
   private final Map<Long, Waiters> waiters = new HashMap<>();
 
-  private Instant minuteEnds = Instant.MIN;
-  private int lines;
+  private final LogLimit warnings;
 
   DriftingNames(InstantSource clock, DriftReport report) {
     this.clock = clock;
     this.report = report;
+    this.warnings = LogLimit.of(LINES_PER_MINUTE, Duration.ofMinutes(1), clock);
   }
 
   synchronized void put(DomainName owner, ReconcileResult decision) {
@@ -181,14 +182,9 @@ final class DriftingNames {
   }
 
   private void warn(String line) {
-    Instant now = clock.instant();
-    if (!now.isBefore(minuteEnds)) {
-      minuteEnds = now.plus(Duration.ofMinutes(1));
-      lines = 0;
-    }
-    if (++lines <= LINES_PER_MINUTE) {
+    if (warnings.next().isPresent()) {
       log.warn("{}", line);
-    } else if (lines == LINES_PER_MINUTE + 1) {
+    } else if (warnings.suppressed() == 1) {
       log.warn("Further drift warnings are suppressed for a minute. 'holdfast drift' lists them.");
     }
   }

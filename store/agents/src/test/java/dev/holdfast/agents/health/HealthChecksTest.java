@@ -207,7 +207,8 @@ class HealthChecksTest {
         LogLines log = LogLines.of(HealthChecks.class);
         HealthChecks patient = new HealthChecks(TestPools.OFTEN, Duration.ofMinutes(1))) {
       HealthCheck web = check(backend.port());
-      List<HealthCheck> all = new ArrayList<>(many(FreePorts.next(), 5 * LogBudget.LINES));
+      List<HealthCheck> all =
+          new ArrayList<>(many(FreePorts.next(), 5 * HealthChecks.MAX_LINES_PER_KIND));
       all.add(web);
       patient.start(all, _ -> "Backend");
       await()

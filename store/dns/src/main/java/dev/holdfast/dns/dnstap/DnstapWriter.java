@@ -1,5 +1,6 @@
 package dev.holdfast.dns.dnstap;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
@@ -32,7 +33,6 @@ public final class DnstapWriter implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(20);
 
   private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final DnstapOutput output;
@@ -45,7 +45,7 @@ public final class DnstapWriter implements AutoCloseable {
   private final Thread thread =
       RepeatedWork.thread("dnstap", () -> closing.getCount() > 0, this::writeOrWait);
   private volatile boolean connected;
-  private long nextLogNanos = System.nanoTime();
+  private final LogLimit failureLines = LogLimit.oncePerMinute();
 
   private DnstapWriter(DnstapOutput output, DnstapEncoder encoder) {
     this.output = output;
@@ -108,13 +108,12 @@ public final class DnstapWriter implements AutoCloseable {
     try {
       writeStream();
     } catch (IOException failed) {
-      if (System.nanoTime() - nextLogNanos >= 0) {
-        nextLogNanos = System.nanoTime() + LOG_INTERVAL.toNanos();
-        LOG.warn(
-            "Cannot write dnstap to {}: {}. Messages are lost until it works again; check the path or address, the permissions, and the reader or the disk",
-            output,
-            failed.toString());
-      }
+      failureLines.log(leftOut ->
+          LOG.warn(
+              "Cannot write dnstap to {}: {}. Messages are lost until it works again; check the path or address, the permissions, and the reader or the disk{}",
+              output,
+              failed.toString(),
+              leftOut));
       for (int queued = queue.size(); queued > 0; queued--) {
         lost.add(messages(take()));
       }

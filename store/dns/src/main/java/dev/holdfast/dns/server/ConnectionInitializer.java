@@ -2,6 +2,7 @@ package dev.holdfast.dns.server;
 
 import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.HostAndPort;
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.record.Network;
@@ -42,7 +43,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   private final Optional<Encryption> encryption;
   private final ConnectionLimits limits;
   private final OpenConnections open;
-  private final LogInterval refusals = new LogInterval();
+  private final LogLimit refusals = LogLimit.oncePerMinute();
 
   /// The sender of each open connection.
   private final Map<Channel, InetAddress> senders = new ConcurrentHashMap<>();
@@ -131,14 +132,14 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
 
   private void refuse(InetAddress address, String which, Channel channel) {
     handler.listener().connectionRefused();
-    if (refusals.permitsLine()) {
-      LOG.warn(
-          "closed {} connection of {}: at most {} may be open, {} of one client",
-          which,
-          HostAndPort.text(address),
-          limits.total(),
-          limits.perClient());
-    }
+    refusals.log(leftOut ->
+        LOG.warn(
+            "closed {} connection of {}: at most {} may be open, {} of one client{}",
+            which,
+            HostAndPort.text(address),
+            limits.total(),
+            limits.perClient(),
+            leftOut));
     closeAtOnce(channel);
   }
 

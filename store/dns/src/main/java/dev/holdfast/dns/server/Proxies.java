@@ -1,5 +1,6 @@
 package dev.holdfast.dns.server;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.view.AddressRanges;
 import dev.holdfast.record.Network;
@@ -18,7 +19,7 @@ final class Proxies {
   private final boolean isEmpty;
   private final AddressRanges<Boolean> listed;
   private final DnsServerListener listener;
-  private final LogInterval rejections = new LogInterval();
+  private final LogLimit rejections = LogLimit.oncePerMinute();
 
   Proxies(List<Network> networks, DnsServerListener listener) {
     this.isEmpty = networks.isEmpty();
@@ -35,11 +36,11 @@ final class Proxies {
   /// Counts and logs a request without a valid header.
   void rejected(Transport transport, byte[] proxy) {
     listener.ignored(transport);
-    if (rejections.permitsLine()) {
-      LOG.warn(
-          "ignored a request over {} from {}, which is in dns.proxies, because it has no valid header of the PROXY protocol. Enable version 2 in the proxy; over TCP and TLS, version 1 works too.",
-          transport,
-          Network.addressText(Rdata.of(proxy)));
-    }
+    rejections.log(leftOut ->
+        LOG.warn(
+            "ignored a request over {} from {}, which is in dns.proxies, because it has no valid header of the PROXY protocol. Enable version 2 in the proxy; over TCP and TLS, version 1 works too{}",
+            transport,
+            Network.addressText(Rdata.of(proxy)),
+            leftOut));
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.dns.server;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.message.RequestReader;
 import dev.holdfast.dns.responder.Client;
@@ -32,7 +33,7 @@ final class RequestHandler {
   /// Counts the replies that are completed on other threads, which synchronize on it.
   private final ReplyCounts lateCounts;
 
-  private final LogInterval failureLog = new LogInterval();
+  private final LogLimit failureLog = LogLimit.oncePerMinute();
   private volatile ZoneViews views;
 
   RequestHandler(
@@ -151,8 +152,7 @@ final class RequestHandler {
   /// Counts and logs an unexpected exception. It costs one answer, and the server continues.
   void failed(Transport transport, Throwable bug) {
     listener.failed(transport);
-    if (failureLog.permitsLine()) {
-      LOG.error("failed to answer a DNS request; no reply was sent", bug);
-    }
+    failureLog.log(
+        leftOut -> LOG.error("failed to answer a DNS request; no reply was sent{}", leftOut, bug));
   }
 }

@@ -1,8 +1,8 @@
 package dev.holdfast.server.change;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
-import dev.holdfast.server.call.LogLimit;
 import java.util.function.LongSupplier;
 
 /// Logs changes that were refused because the caller lacks a role.
@@ -15,7 +15,7 @@ final class DenialLog {
 
   /// @param nanos a clock like [System#nanoTime]
   DenialLog(LongSupplier nanos) {
-    this.limit = new LogLimit(nanos);
+    this.limit = LogLimit.perSecond(nanos);
   }
 
   void log(Request request, Refusal refusal) {

@@ -1,5 +1,6 @@
 package dev.holdfast.server.refresh;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.Command;
@@ -39,20 +40,19 @@ public final class Refresher implements AutoCloseable {
   /// After a failure the index is built anew, which reads the whole store.
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(2);
 
-  private static final Duration LOG_EVERY = Duration.ofMinutes(1);
   private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READER_TIMEOUT = Duration.ofSeconds(2);
 
   private final Replica replica;
   private final Semaphore wakeUps = new Semaphore(0);
   private final AtomicLong failures = new AtomicLong();
+  private final LogLimit failureLines = LogLimit.oncePerMinute();
   private final Thread thread;
 
-  /// Guards the index and the time of the last log line.
+  /// Guards the index.
   private final ReentrantLock lock = new ReentrantLock(true);
 
   private AnswerIndex index = new AnswerIndex(this::count);
-  private long loggedNanos = System.nanoTime() - LOG_EVERY.toNanos();
 
   private volatile NameConditions conditions = NameConditions.NONE;
   private volatile int dueCount;
@@ -156,14 +156,12 @@ public final class Refresher implements AutoCloseable {
 
   private void count(RuntimeException failure) {
     failures.incrementAndGet();
-    lock.lock();
-    try {
-      if (!closed && System.nanoTime() - loggedNanos >= LOG_EVERY.toNanos()) {
-        loggedNanos = System.nanoTime();
-        LOG.error("Answers cannot follow health checks and drains; the node tries again", failure);
-      }
-    } finally {
-      lock.unlock();
+    if (!closed) {
+      failureLines.log(leftOut ->
+          LOG.error(
+              "Answers cannot follow health checks and drains; the node tries again{}",
+              leftOut,
+              failure));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.server.transfer;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.server.call.LogLimit;
 import io.grpc.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,7 @@ public final class CatchUp {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMillis(5);
 
-  private final LogLimit lines = new LogLimit(System::nanoTime);
+  private final LogLimit lines = LogLimit.perSecond(System::nanoTime);
   private final Supplier<CompletableFuture<Applied>> upToDate;
   private final Supplier<Applied> answering;
 
@@ -57,8 +57,8 @@ public final class CatchUp {
   }
 
   private void report(String reason) {
-    if (lines.next().isPresent()) {
-      LOG.info("A full transfer from this node may lack the newest changes: {}", reason);
-    }
+    lines.log(leftOut ->
+        LOG.info(
+            "A full transfer from this node may lack the newest changes: {}{}", reason, leftOut));
   }
 }

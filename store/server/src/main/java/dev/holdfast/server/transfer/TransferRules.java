@@ -4,13 +4,12 @@ import dev.holdfast.access.Area;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.contract.HostAndPort;
-import dev.holdfast.contract.Plural;
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.dns.transfer.TransferAccess;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
-import dev.holdfast.server.call.LogLimit;
 import dev.holdfast.server.config.ForZone;
 import java.net.InetAddress;
 import java.util.List;
@@ -25,7 +24,7 @@ public final class TransferRules implements TransferAccess {
 
   private static final Logger LOG = LoggerFactory.getLogger(TransferRules.class);
 
-  private final LogLimit lines = new LogLimit(System::nanoTime);
+  private final LogLimit lines = LogLimit.perSecond(System::nanoTime);
   private final Supplier<List<ForZone<Network>>> networks;
   private final Supplier<State> state;
   private final CatchUp catchUp;
@@ -58,17 +57,9 @@ public final class TransferRules implements TransferAccess {
 
   @Override
   public void failed(DomainName zone, InetAddress client, String reason) {
-    lines
-        .next()
-        .ifPresent(leftOut ->
-            LOG.info(
-                "refused to transfer {} to {}: {}{}",
-                zone,
-                HostAndPort.text(client),
-                reason,
-                leftOut == 0
-                    ? ""
-                    : Plural.format("; %d more {line was|lines were} left out", leftOut)));
+    lines.log(leftOut ->
+        LOG.info(
+            "refused to transfer {} to {}: {}{}", zone, HostAndPort.text(client), reason, leftOut));
   }
 
   private boolean mayRead(String caller, DomainName zone) {

@@ -3,7 +3,7 @@ package dev.holdfast.server.update;
 import dev.holdfast.access.KeyLimit;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.HostAndPort;
-import dev.holdfast.contract.Plural;
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.dns.lookup.ExtendedError;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.message.DnsjavaRecords;
@@ -20,7 +20,6 @@ import dev.holdfast.dns.update.UpdateHandler;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.call.LogLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
@@ -69,7 +68,7 @@ public final class DnsUpdates implements UpdateHandler {
   private final UpdateTransaction transaction;
   private final UpdateQueue queue;
   private final UpdateRefusals refusals;
-  private final LogLimit lines = new LogLimit(System::nanoTime);
+  private final LogLimit lines = LogLimit.perSecond(System::nanoTime);
 
   /// @param trusted which clients need no signature
   public DnsUpdates(
@@ -212,18 +211,14 @@ public final class DnsUpdates implements UpdateHandler {
 
   private void log(Client client, String caller, UpdateOutcome outcome) {
     if (outcome.isNotable()) {
-      lines
-          .next()
-          .ifPresent(leftOut ->
-              log.info(
-                  "DNS UPDATE by {} at {}: {}, {}{}",
-                  caller,
-                  HostAndPort.text(client.address()),
-                  outcome.rcode(),
-                  outcome.reason(),
-                  leftOut == 0
-                      ? ""
-                      : Plural.format("; %d more {line was|lines were} left out", leftOut)));
+      lines.log(leftOut ->
+          log.info(
+              "DNS UPDATE by {} at {}: {}, {}{}",
+              caller,
+              HostAndPort.text(client.address()),
+              outcome.rcode(),
+              outcome.reason(),
+              leftOut));
     }
   }
 

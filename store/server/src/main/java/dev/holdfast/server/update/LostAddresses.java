@@ -1,12 +1,11 @@
 package dev.holdfast.server.update;
 
-import dev.holdfast.contract.Plural;
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.review.ShadowedName;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.server.call.LogLimit;
 import dev.holdfast.v1.LostAddress;
 import dev.holdfast.wanted.Wanted;
 import java.time.Instant;
@@ -46,7 +45,7 @@ public final class LostAddresses {
   }
 
   private final InstantSource clock;
-  private final LogLimit lines = new LogLimit(System::nanoTime);
+  private final LogLimit lines = LogLimit.perSecond(System::nanoTime);
   private final SequencedMap<DomainName, Loss> oldestFirst = new LinkedHashMap<>();
 
   LostAddresses(InstantSource clock) {
@@ -71,16 +70,12 @@ public final class LostAddresses {
   }
 
   private void log(Loss loss) {
-    lines
-        .next()
-        .ifPresent(leftOut ->
-            log.warn(
-                "After a DNS UPDATE by {}, {}{}",
-                loss.caller(),
-                loss.shadowed().text(_ -> true),
-                leftOut == 0
-                    ? ""
-                    : Plural.format("; %d more {line was|lines were} left out", leftOut)));
+    lines.log(leftOut ->
+        log.warn(
+            "After a DNS UPDATE by {}, {}{}",
+            loss.caller(),
+            loss.shadowed().text(_ -> true),
+            leftOut));
   }
 
   private synchronized void remember(List<Loss> losses, State state) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
-import dev.holdfast.server.call.LogLimit;
 import dev.holdfast.testing.LogLines;
 import java.time.Duration;
 import java.util.List;
@@ -45,12 +45,12 @@ class DenialLogTest {
     for (int i = 0; i < 1_000; i++) {
       deny();
     }
-    assertThat(log.lines()).hasSize(LogLimit.LINES_A_SECOND);
+    assertThat(log.lines()).hasSize(LogLimit.LINES_PER_SECOND);
 
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     deny();
 
-    assertThat(log.lines()).hasSize(LogLimit.LINES_A_SECOND + 1);
+    assertThat(log.lines()).hasSize(LogLimit.LINES_PER_SECOND + 1);
     assertThat(log.lines().getLast()).endsWith("; 990 more were denied and not logged");
   }
 }
