@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 /// orders plan files and retires their names.
 final class SourceBugs {
   private static final String SOURCES = PROTOCOL + "protocol/sources/";
-  private static final String LEGACY = PROTOCOL + "protocol/legacy/";
-  private static final String OLD_AGENTS =
-      "../store/agents/src/main/java/dev/holdfast/agents/legacy/";
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String ORDER = SOURCES + "VersionOrder.java";
@@ -122,7 +119,7 @@ final class SourceBugs {
         ScriptedBugs.of(
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
             "retirement",
-            edit(LEGACY + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
+            edit(SOURCES + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
   }
 
   private static List<Mutation> ofScriptsOnBranches() {
@@ -429,13 +426,13 @@ final class SourceBugs {
         Mutation.of(
                 "a planner that a restored store has forgotten disputes the marks",
                 STUCK,
-                edit(LEGACY + "OldOrphanReports.java", "status.summary().knowsSources()", "false"))
+                edit(SOURCES + "OldOrphanReports.java", "status.summary().knowsSources()", "false"))
             .from(914),
         Mutation.of(
                 "an upgraded planner overwrites newer files of the earlier release",
                 BACK,
                 edit(
-                    OLD_AGENTS + "EarlierPlanners.java",
+                    PLANNER + "EarlierPlanners.java",
                     "!commit.get().time().isAfter(name.editedAt())",
                     "false"))
             .from(20),

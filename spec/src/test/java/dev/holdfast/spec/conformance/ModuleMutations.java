@@ -78,7 +78,7 @@ final class ModuleMutations {
             "every health plan taken for a failover",
             "Enact",
             edit(
-                "protocol/legacy/OldPlanners.java",
+                "protocol/write/OldPlanners.java",
                 "&& name.pools().allows(name.wanted().contents(), next.contents())",
                 "")),
         Mutation.in(
@@ -118,7 +118,7 @@ final class ModuleMutations {
             "a spare that is given up counted as a removal",
             "FailOver",
             edit(
-                "protocol/legacy/Pools.java",
+                "wanted/Pools.java",
                 "return rankedOnlyIn(live, next, false);",
                 "return List.of();")),
         Mutation.in(
@@ -126,7 +126,7 @@ final class ModuleMutations {
             "a return that takes no removal back",
             "FailOver",
             edit(
-                "protocol/legacy/Pools.java",
+                "wanted/Pools.java",
                 "return rankedOnlyIn(next, live, true);",
                 "return List.of();")),
         Mutation.in(
@@ -142,7 +142,7 @@ final class ModuleMutations {
             "a drain that leaves only the address of an earlier drain",
             "Drain",
             edit(
-                "protocol/legacy/DrainedNames.java",
+                "protocol/refresh/DrainedNames.java",
                 "address -> isDrained(name.owner(), address)",
                 "drain::holds")),
         Mutation.in(
@@ -150,7 +150,7 @@ final class ModuleMutations {
             "a drain that overtakes a sealed plan",
             "Drain",
             edit(
-                "protocol/legacy/DrainedNames.java",
+                "protocol/refresh/DrainedNames.java",
                 "return !sealed.coveredAfter(name.generation(), name.owner());",
                 "return true;")));
   }

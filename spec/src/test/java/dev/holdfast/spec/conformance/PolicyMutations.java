@@ -114,6 +114,6 @@ final class PolicyMutations {
             "StoredPools",
             "a check taken that no backend passes",
             "Refresh",
-            edit("protocol/legacy/LiveDefinition.java", ".filter(it -> passes(name, it))", "")));
+            edit("protocol/write/LiveDefinition.java", ".filter(it -> passes(name, it))", "")));
   }
 }

@@ -108,6 +108,6 @@ final class VerdictMutations {
             "Verdicts_upgrade",
             "an upgrade without verdicts",
             "Upgrade",
-            edit("protocol/legacy/Upgrade.java", "next = Voting.begun(next);", "")));
+            edit("protocol/Upgrade.java", "next = Voting.begun(next);", "")));
   }
 }

@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 
 /// No package of a module depends on itself through others, so that a reader can learn the packages
 /// one after another. Comments may point anywhere.
-///
-/// Uses of a package `legacy` do not count, because an earlier rule is called from the package that
-/// has replaced it, and builds on that package. `LegacyEntriesTest` lists each of those calls.
 record PackageCircle(String module) implements Rule {
 
   private static final String NAME = "package-circle";
@@ -49,7 +46,7 @@ record PackageCircle(String module) implements Rule {
       Map<String, SourceFile> used = uses.computeIfAbsent(own, _ -> new TreeMap<>());
       String code = file.text().replaceAll("//.*", "");
       PACKAGE_OF_CLASS.matcher(code).results().forEach(match -> used.put(match.group(1), file));
-      used.keySet().removeIf(other -> other.equals(own) || other.endsWith(".legacy"));
+      used.remove(own);
     }
 
     void follow(String next) {

@@ -30,6 +30,7 @@ interface Rule {
         new DescribedPackage(),
         new PackageCircle("store/protocol"),
         new PackageCircle("store/server"),
+        new PackageCircle("store/agents"),
         new MarkdownJavadoc(),
         new UnskippableTest(),
         new UnguardedThread(),

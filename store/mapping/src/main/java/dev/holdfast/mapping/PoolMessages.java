@@ -2,10 +2,10 @@ package dev.holdfast.mapping;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.PlannedPool;
+import dev.holdfast.wanted.Pools;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.endpoint;
 
-import dev.holdfast.protocol.legacy.Pools;
+import dev.holdfast.wanted.Pools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.holdfast.plan;
 
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -9,6 +8,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.Variant;
 import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

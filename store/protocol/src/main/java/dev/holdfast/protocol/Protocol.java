@@ -5,9 +5,6 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.controls.Permissions;
-import dev.holdfast.protocol.legacy.OldAuditTexts;
-import dev.holdfast.protocol.legacy.OldRefusalTexts;
-import dev.holdfast.protocol.legacy.Upgrade;
 import dev.holdfast.protocol.plans.AtomicPlans;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.sources.HeadLiveness;
@@ -15,6 +12,7 @@ import dev.holdfast.protocol.sources.SoaUpdates;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.OldAuditTexts;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Reply;
@@ -32,6 +30,7 @@ import dev.holdfast.source.SourceFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The entry to the state machine. It answers repeated requests from the [RequestTable], checks
@@ -158,9 +157,10 @@ public final class Protocol {
   }
 
   private static List<String> subjects(Command command, State state) {
+    Supplier<List<String>> newest = Traits.of(command, state).subjects();
     return state.has(Feature.AUDIT_WORDING)
-        ? Traits.of(command, state).subjects().get()
-        : OldAuditTexts.subjects(command, state);
+        ? newest.get()
+        : OldAuditTexts.subjects(command, newest);
   }
 
   /// Adds a command and its outcome to the audit log, unless it is [Routine].

@@ -22,7 +22,7 @@
 /// - `zones` has zones, direct writes and signing.
 /// - `reports` has what planners report and read.
 ///
-/// Beside them, `legacy` has what only earlier releases need.
+/// Classes that only earlier releases need are marked [dev.holdfast.format.Legacy].
 ///
 /// Invariants, kept by every step: live generations only grow; live contents are held by value; a
 /// refused command changes neither zones nor plans; the revision grows by one with each accepted

@@ -2,10 +2,10 @@ package dev.holdfast.rollout;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
 import java.time.Instant;
 import java.util.Optional;

@@ -7,10 +7,10 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
 import java.util.Optional;
 

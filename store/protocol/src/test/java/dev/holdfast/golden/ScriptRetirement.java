@@ -3,7 +3,7 @@ package dev.holdfast.golden;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.protocol.legacy.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;

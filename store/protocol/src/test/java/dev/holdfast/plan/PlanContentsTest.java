@@ -3,7 +3,6 @@ package dev.holdfast.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.plans.ReviewDigest;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
@@ -18,6 +17,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pools;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.protocol.legacy.BackendHealth;
+import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;

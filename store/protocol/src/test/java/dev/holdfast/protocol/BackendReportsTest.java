@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Votes;
-import dev.holdfast.protocol.legacy.BackendHealth;
+import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.NewFields;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
@@ -14,6 +13,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Pools;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.plans.PlanPreview.Verdict;
 import dev.holdfast.protocol.state.Command;
@@ -15,6 +14,7 @@ import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.zone.NameState;
 import java.util.HashSet;
 import java.util.List;

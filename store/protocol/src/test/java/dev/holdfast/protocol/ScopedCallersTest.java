@@ -16,7 +16,7 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.controls.Permissions;
-import dev.holdfast.protocol.legacy.BackendHealth;
+import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;

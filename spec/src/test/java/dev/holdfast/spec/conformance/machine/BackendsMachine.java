@@ -6,7 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.protocol.legacy.BackendHealth;
+import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;

@@ -1,6 +1,5 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;

@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.legacy.EarlierPlanners;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.contract.Limits;

@@ -3,7 +3,6 @@ package dev.holdfast.agents.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.dns.text.RdataText;

@@ -2,7 +2,6 @@ package dev.holdfast.agents.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.agents.planfile.PlanDirectory;

@@ -5,7 +5,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.DrainedNames;
+import dev.holdfast.protocol.refresh.DrainedNames;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;

@@ -5,7 +5,6 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
-import dev.holdfast.protocol.legacy.OldCleanUp;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;

@@ -5,7 +5,7 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.protocol.legacy.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.OrphanScan.Fate;
 import dev.holdfast.protocol.sources.OrphanScan.Reason;
@@ -145,7 +145,7 @@ public final class MissingNames {
     if (stored.isPresent()) {
       found.putAll(bySource(state, stored.get(), list));
     } else if (isByVotes) {
-      found.putAll(OldOrphanVotes.preview(state, list));
+      found.putAll(byVotes(state, list));
     }
     for (DomainName owner : list.names()) {
       NameState name = state.zones().at(owner);
@@ -166,6 +166,16 @@ public final class MissingNames {
       }
     }
     return found;
+  }
+
+  /// The fates of the names if planners without a source vote on them. Such a planner finds the
+  /// names that planners have written. It lists others only if they leave its files while it runs.
+  private static SortedMap<DomainName, Fate> byVotes(State state, OfZone list) {
+    Predicate<NameState> isPlanned = OldOrphanVotes.foundByScan(state, list.zone());
+    List<DomainName> planned =
+        list.names().stream().filter(it -> isPlanned.test(state.zones().at(it))).toList();
+    return OldOrphanVotes.preview(
+        state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MAX_LISTED));
   }
 
   private SortedMap<DomainName, Fate> bySource(State state, SourceZone stored, OfZone list) {

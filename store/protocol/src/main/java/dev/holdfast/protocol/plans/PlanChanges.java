@@ -5,7 +5,6 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.legacy.OldRollBacks;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -30,7 +29,7 @@ public record PlanChanges(
   /// All lists are empty unless the plan of `generation` is sealed or cleaned.
   public static PlanChanges of(State state, long generation) {
     if (!state.has(Feature.ONE_UNDO)) {
-      return OldRollBacks.changesOf(state, generation);
+      return OldPlanChanges.changesOf(state, generation);
     }
     PlanChanges found = new PlanChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     state
@@ -53,7 +52,7 @@ public record PlanChanges(
       case Command.Selection.LiveFrom(long plan) ->
           state.has(Feature.ROLL_BACK_OF_CHANGES)
               ? of(state, plan).current()
-              : OldRollBacks.liveFrom(state, plan);
+              : OldPlanChanges.liveFrom(state, plan);
     };
   }
 

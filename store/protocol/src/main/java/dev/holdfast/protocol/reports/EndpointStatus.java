@@ -4,9 +4,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.legacy.OldPlanners;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.OldPlanners;
 import dev.holdfast.protocol.write.ParentDs;
 import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.DomainName;
@@ -15,6 +14,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
@@ -104,9 +104,9 @@ public record EndpointStatus(
                   plan.statesDefinitions()
                       ? Pools.of(plan.contents().intent(owner).definition())
                       : OldPlanners.poolsAfter(plan, owner, pools),
-                  !plan.statesDefinitions() && OldPlanners.isHeld(state, plan, name, now),
+                  !plan.statesDefinitions() && OldPlannerStatus.isHeld(state, plan, name, now),
                   plan.contents().intent(owner))),
-          name.endpoint().map(it -> OldPlanners.removable(it, name.settings(), now)).orElse(0),
+          name.endpoint().map(it -> OldPlannerStatus.removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
           name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
           pools,

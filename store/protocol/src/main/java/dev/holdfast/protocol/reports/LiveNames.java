@@ -1,6 +1,6 @@
 package dev.holdfast.protocol.reports;
 
-import dev.holdfast.protocol.legacy.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;

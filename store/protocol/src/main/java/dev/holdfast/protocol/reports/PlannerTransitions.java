@@ -10,7 +10,7 @@ import dev.holdfast.drift.PlannerStatus.Drifting;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.protocol.controls.Permissions;
-import dev.holdfast.protocol.legacy.OldOrphanReports;
+import dev.holdfast.protocol.sources.OldOrphanReports;
 import dev.holdfast.protocol.sources.SourceBranches;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;

@@ -1,12 +1,12 @@
 package dev.holdfast.protocol.selection;
 
+import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.BackendHealth;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -158,7 +159,9 @@ public final class Facts {
 
   /// Formats without verdicts count the reports that have not expired.
   private Agreed reported(String check, List<String> strangers) {
-    Votes votes = BackendHealth.votesWithout(strangers, check, state);
+    SortedMap<String, CheckResult> results = state.backends().results(check, state.clock());
+    results.keySet().removeIf(key -> strangers.contains(Reporter.of(key).caller()));
+    Votes votes = new Votes(results);
     return votes.results().isEmpty()
         ? Agreed.UNCHECKED
         : new Agreed(health(votes.isDown()), votes.weight(), votes.found(), false);

@@ -4,7 +4,6 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.OldVersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.source.Checkout;

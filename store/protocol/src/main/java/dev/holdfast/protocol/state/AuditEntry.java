@@ -3,7 +3,6 @@ package dev.holdfast.protocol.state;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
-import dev.holdfast.protocol.legacy.OldAuditTexts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

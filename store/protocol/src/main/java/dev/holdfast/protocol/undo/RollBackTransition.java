@@ -3,7 +3,6 @@ package dev.holdfast.protocol.undo;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
-import dev.holdfast.protocol.legacy.OldRollBacks;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;

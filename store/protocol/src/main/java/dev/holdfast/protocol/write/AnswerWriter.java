@@ -8,7 +8,6 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.LiveDefinition;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.selection.RemovalLimit;

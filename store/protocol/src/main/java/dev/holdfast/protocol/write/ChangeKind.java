@@ -6,8 +6,6 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.legacy.LiveDefinition;
-import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;

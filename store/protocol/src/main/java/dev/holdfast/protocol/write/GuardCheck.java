@@ -12,8 +12,6 @@ import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
-import dev.holdfast.protocol.legacy.OldPlanners;
-import dev.holdfast.protocol.legacy.OldWriteRules;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Facts;
 import dev.holdfast.protocol.state.Refusal;

@@ -5,8 +5,6 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.LiveDefinition;
-import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;

@@ -6,8 +6,6 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
-import dev.holdfast.protocol.legacy.OldManualChanges;
-import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordType;

@@ -2,7 +2,6 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.OldWriteRules;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.zone.EndpointUpdate;

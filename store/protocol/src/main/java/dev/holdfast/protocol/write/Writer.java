@@ -61,10 +61,10 @@ public sealed interface Writer {
   /// The nodes, when they keep the records of DNSSEC valid.
   record Signer() implements Writer {}
 
-  /// A rollback before format 8. Only the package `legacy` uses it.
+  /// A rollback before format 8. Only `OldRollBacks` uses it.
   record OldRollBack() implements Writer {}
 
-  /// A drain at the names of release 0.2.0. Only the package `legacy` uses it.
+  /// A drain at the names of release 0.2.0. Only `DrainedNames` uses it.
   record OldDrain() implements Writer {}
 
   static OfPlan of(Plan.Sealed plan) {

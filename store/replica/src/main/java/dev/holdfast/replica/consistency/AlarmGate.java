@@ -1,10 +1,10 @@
 package dev.holdfast.replica.consistency;
 
-import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.write.OldPlanners;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,10 +3,10 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Pools;
 import java.util.List;
 
 /// Counts the bytes of heap of a state while it is read, so that a node can name the heap it needs

@@ -1,10 +1,10 @@
 package dev.holdfast.replica.node;
 
-import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.write.OldPlanners;
 import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.AppliedFormats;

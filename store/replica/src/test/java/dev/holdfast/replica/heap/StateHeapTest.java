@@ -2,7 +2,6 @@ package dev.holdfast.replica.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
@@ -10,6 +9,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Story;
 import dev.holdfast.testing.OwnJvm;
+import dev.holdfast.wanted.Pools;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.lang.ref.Reference;

@@ -10,7 +10,6 @@ import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallDeadline;
-import dev.holdfast.server.legacy.OldDrainCauses;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.v1.DrainSummary;
 import dev.holdfast.v1.UndrainedName;

@@ -11,7 +11,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.legacy.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;

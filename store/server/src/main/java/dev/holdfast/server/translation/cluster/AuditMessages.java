@@ -5,7 +5,6 @@ import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.state.AuditEntry.Facts;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.server.legacy.OldAuditEntries;
 import dev.holdfast.server.translation.refusal.RefusalText;
 import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.AuditEntry;

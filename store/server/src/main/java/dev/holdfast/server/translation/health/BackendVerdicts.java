@@ -13,7 +13,6 @@ import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
-import dev.holdfast.server.legacy.OldVerdicts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.PlannerResult;
 import dev.holdfast.v1.VoteState;

@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.sources;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
@@ -7,9 +7,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.protocol.plans.MissingNames;
-import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.OrphanScan.Fate;
 import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -36,6 +35,7 @@ import java.util.stream.Stream;
 
 /// How planners of release 0.3.0 retire a name: it is due once all planners of its zone have listed
 /// it for the delay. Their lists say nothing about the names of a source.
+@Legacy
 public final class OldOrphanVotes {
 
   private record Vote(Orphans list, boolean isCurrent) {}
@@ -66,16 +66,6 @@ public final class OldOrphanVotes {
     Orphans list = OldOrphanReports.listed(state, report, Orphans.NONE, _ -> true);
     votes.judgeAll(list, _ -> List.of(new Vote(list, true)));
     return new OrphanScan(votes.fates).afterDelay(state);
-  }
-
-  /// The fates of the names that previewed files lack. Such a planner finds the names that planners
-  /// have written. It lists others only if they leave its files while it runs.
-  public static SortedMap<DomainName, Fate> preview(State state, MissingNames.OfZone list) {
-    Predicate<NameState> isPlanned = foundByScan(state, list.zone());
-    List<DomainName> planned =
-        list.names().stream().filter(it -> isPlanned.test(state.zones().at(it))).toList();
-    return preview(
-        state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MAX_LISTED));
   }
 
   /// A planner of a source lists no orphans, and so prevents every retirement by votes.

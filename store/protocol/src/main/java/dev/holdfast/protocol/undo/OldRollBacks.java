@@ -1,46 +1,36 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.undo;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
-import dev.holdfast.plan.Plan;
+import dev.holdfast.format.Legacy;
+import dev.holdfast.protocol.plans.OldPlanChanges;
 import dev.holdfast.protocol.plans.PlanChanges;
-import dev.holdfast.protocol.plans.PlanLookup;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.undo.EarlierValues;
-import dev.holdfast.protocol.undo.RollBackTransition;
 import dev.holdfast.protocol.write.Edit;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
-import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /// Rollbacks in the logs of formats before 8. They reject no value.
-public final class OldRollBacks {
+@Legacy
+final class OldRollBacks {
 
   private OldRollBacks() {}
 
-  public static Transition rollBack(State state, Command.RollBack command, Change change) {
+  static Transition rollBack(State state, Command.RollBack command, Change change) {
     return switch (command.selection()) {
       case Command.Selection.Endpoints(var endpoints) ->
           rollBack(state, endpoints, command, change);
@@ -79,7 +69,7 @@ public final class OldRollBacks {
   }
 
   private static Optional<Wanted> without(long plan, NameState name) {
-    return undone(name.endpoint().orElseThrow(), plan)
+    return OldPlanChanges.undone(name.endpoint().orElseThrow(), plan)
         .or(() ->
             NewNames.wildcardOver(name, plan)
                 .filter(_ -> NewNames.isAdded(name, plan))
@@ -143,104 +133,5 @@ public final class OldRollBacks {
     } else {
       writer.refuse(EarlierValues.notInHistory(found, destination));
     }
-  }
-
-  /// The endpoints that a plan has changed. A later plan that repeats it counts by itself.
-  public static PlanChanges changesOf(State state, long generation) {
-    PlanChanges found = new PlanChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    state
-        .plans()
-        .find(generation)
-        .ifPresent(plan ->
-            visit(
-                state,
-                plan,
-                (owner, endpoint) -> {
-                  if (PlanChanges.author(state, endpoint) == generation
-                      || state.has(Feature.DEFINITIONS)
-                          && (undone(endpoint, generation).isPresent()
-                              || PlanChanges.isAsAddedBelowWildcard(
-                                  state.zones().at(owner), generation))) {
-                    found.current().add(owner);
-                  } else if (PlanChanges.wasChangedBy(endpoint, plan)) {
-                    found.replaced().add(owner);
-                  } else if (PlanChanges.mayBeChangedBy(state, endpoint, plan)) {
-                    found.unknown().add(owner);
-                  }
-                }));
-    return found;
-  }
-
-  /// What the endpoint wants without the plan's change, at the record sets that no later edit has
-  /// changed. It is empty if there is no such record set, or if the history does not show the
-  /// change.
-  private static Optional<Wanted> undone(Endpoint endpoint, long generation) {
-    Set<RecordType> editedSince = new HashSet<>();
-    Live later = endpoint.live();
-    for (Live earlier : endpoint.history()) {
-      List<RecordType> types = later.wanted().differing(earlier.wanted());
-      if (later.change().generation() == generation) {
-        List<RecordType> untouched =
-            types.stream().filter(type -> !editedSince.contains(type)).toList();
-        return untouched.isEmpty()
-            ? Optional.empty()
-            : endpoint.live().wanted().taking(untouched, earlier.wanted());
-      }
-      editedSince.addAll(types);
-      later = earlier;
-    }
-    return Optional.empty();
-  }
-
-  /// Cleanup takes the contents of live plans too, so the zones have to be searched for those.
-  private static void visit(State state, Plan plan, BiConsumer<DomainName, Endpoint> visitor) {
-    switch (plan) {
-      case Plan.Open _ -> {}
-      case Plan.Sealed sealed -> {
-        NameLookup names = new NameLookup(state.zones());
-        for (DomainName owner : sealed.contents().endpoints().keySet()) {
-          names.at(owner).endpoint().ifPresent(endpoint -> visitor.accept(owner, endpoint));
-        }
-      }
-      case Plan.Cleaned _ -> {
-        for (Zone zone : state.zones().all()) {
-          zone.endpoints()
-              .forEach((owner, endpoint) -> {
-                if (endpoint.live().generation() >= plan.generation()
-                    && state.zones().enclosing(owner).orElseThrow() == zone) {
-                  visitor.accept(owner, endpoint);
-                }
-              });
-        }
-      }
-    }
-  }
-
-  /// Before `ROLL_BACK_OF_CHANGES`, the rollback of a plan restores all endpoints at which the plan
-  /// is live, whether it changed them or not.
-  public static List<DomainName> liveFrom(State state, long generation) {
-    if (PlanChanges.isKnownCleaned(state, generation)) {
-      return liveInZones(state, generation);
-    }
-    return switch (PlanLookup.sealed(state, generation)) {
-      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
-          plan.contents().endpoints().keySet().stream()
-              .filter(owner -> Fence.isAlreadyLive(generation, state.zones().at(owner)))
-              .toList();
-      case PlanLookup.Missing<Plan.Sealed> _ -> List.of();
-    };
-  }
-
-  private static List<DomainName> liveInZones(State state, long generation) {
-    List<DomainName> live = new ArrayList<>();
-    for (Zone zone : state.zones().all()) {
-      for (Map.Entry<DomainName, Endpoint> endpoint : zone.endpoints().entrySet()) {
-        if (endpoint.getValue().live().generation() == generation
-            && state.zones().enclosing(endpoint.getKey()).orElseThrow() == zone) {
-          live.add(endpoint.getKey());
-        }
-      }
-    }
-    return live;
   }
 }

@@ -1,19 +1,19 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.state;
 
-import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Outcome;
-import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.format.Legacy;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// The subjects and results of audit entries as formats before `Feature.AUDIT_WORDING` store them.
 /// Members of different releases compare checksums that include these texts, so they must never
 /// change. A command or an outcome without a case here has the same text in all formats.
+@Legacy
 public final class OldAuditTexts {
 
   private OldAuditTexts() {}
 
-  public static List<String> subjects(Command command, State state) {
+  /// @param newest the subjects in the newest format
+  public static List<String> subjects(Command command, Supplier<List<String>> newest) {
     return switch (command) {
       case Command.EnactPlan enact ->
           List.of(
@@ -26,7 +26,7 @@ public final class OldAuditTexts {
               report.endpoints().size() + " endpoints");
       case Command.RollBack back when back.selection() instanceof Command.Selection.LiveFrom from ->
           List.of("all that is live from plan " + from.generation());
-      case Command _ -> Traits.of(command, state).subjects().get();
+      case Command _ -> newest.get();
     };
   }
 

@@ -1,4 +1,4 @@
-package dev.holdfast.server.legacy;
+package dev.holdfast.server.drift;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.drift.Drift;
@@ -6,6 +6,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxRemoval;
@@ -13,7 +14,6 @@ import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.PlannedChange;
@@ -23,11 +23,8 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.drift.DrainCauses.Finding;
-import dev.holdfast.server.drift.DrainedAddresses;
-import dev.holdfast.server.drift.NameRanges;
-import dev.holdfast.server.drift.PlanTrials;
-import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.v1.DrainCause;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +39,8 @@ import java.util.stream.Stream;
 /// Finds out why a name of a planner of release 0.2.0 answers with a drained address. Such a name
 /// has pools but no definition, and its planner selects its answer. So this class has to predict
 /// that planner's decision from the stored pools and guards. For one thread.
-public final class OldDrainCauses {
+@Legacy
+final class OldDrainCauses {
 
   private record Planned(long generation, DomainName listedAs, PlanTrials trials) {}
 
@@ -63,7 +61,7 @@ public final class OldDrainCauses {
   private final Map<DomainName, Planned> planned = new HashMap<>();
 
   /// @param isPreview whether the drain has not started, so that no plan can be meant for it
-  public OldDrainCauses(
+  OldDrainCauses(
       WaitingNames waiting, State state, Instant now, DrainedAddresses drained, boolean isPreview) {
     this.state = state;
     this.now = now;
@@ -108,7 +106,7 @@ public final class OldDrainCauses {
   }
 
   /// @param tryPlan whether to make a dry run of a waiting plan, which costs as much as enacting it
-  public Finding of(NameState name, boolean tryPlan) {
+  Finding of(NameState name, boolean tryPlan) {
     List<Rdata> live = addresses(name.contents());
     Predicate<Rdata> isFree = address -> isFree(name.owner(), address);
     List<Rdata> expected = new ArrayList<>();

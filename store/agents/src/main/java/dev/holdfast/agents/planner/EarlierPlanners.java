@@ -1,18 +1,16 @@
-package dev.holdfast.agents.legacy;
+package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.planner.FilesInForce;
-import dev.holdfast.agents.planner.FollowedHeads;
-import dev.holdfast.agents.planner.FollowedZone;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
 import java.util.Optional;
 import java.util.Set;
@@ -21,11 +19,12 @@ import java.util.Set;
 /// no head, so a name may come from newer files than the head.
 ///
 /// @param earlierDigests of the files that this planner has had
-public record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlierDigests) {
+@Legacy
+record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlierDigests) {
 
   /// Whether such a planner has planned the name last, and this planner's files are not known to be
   /// later.
-  public boolean mayBeAhead(EndpointStatus name, RecordSets stated, Intent intent) {
+  boolean mayBeAhead(EndpointStatus name, RecordSets stated, Intent intent) {
     FilesVersion other = lastFiles(name);
     if (other.hasSource()
         || other.equals(FilesVersion.UNKNOWN)
@@ -62,17 +61,17 @@ public record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long>
 
   /// Whether a plan without a source is from files that this planner has left behind. A planner
   /// that has opened it later still has those files, and would only repeat it.
-  public boolean isPast(EndpointStatus.Waiting plan) {
+  boolean isPast(EndpointStatus.Waiting plan) {
     return earlierDigests.contains(plan.origin().files().digest())
         && plan.openedAt() <= files.version().since();
   }
 
-  public static boolean isFailOver(EndpointStatus.Waiting plan) {
+  static boolean isFailOver(EndpointStatus.Waiting plan) {
     return plan.origin().source() == PlanOrigin.Source.HEALTH;
   }
 
   /// The files from which the name was planned last.
-  public static FilesVersion lastFiles(EndpointStatus name) {
+  static FilesVersion lastFiles(EndpointStatus name) {
     return name.waiting().map(plan -> plan.origin().files()).orElse(name.provenance().files());
   }
 
@@ -101,7 +100,7 @@ public record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long>
 
   /// Whether a name of release 0.2.0 needs a plan although that would change no record. The store
   /// takes over its failover and its drains only once it has seen what the files define.
-  public static boolean needsChecksOfFiles(EndpointStatus name, Intent intent) {
+  static boolean needsChecksOfFiles(EndpointStatus name, Intent intent) {
     return hasOnlyPools(name)
         && name.waiting()
             .map(plan -> !plan.origin().statesDefinitions())

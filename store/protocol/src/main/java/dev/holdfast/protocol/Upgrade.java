@@ -1,9 +1,11 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.format.Feature;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.Voting;
+import dev.holdfast.protocol.write.OldManualChanges;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
@@ -12,11 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// Converts what earlier formats have stored, in the step in which a cluster begins a newer format.
-public final class Upgrade {
+@Legacy
+final class Upgrade {
 
   private Upgrade() {}
 
-  public static State to(int format, State state) {
+  static State to(int format, State state) {
     State marked =
         Feature.ONE_UNDO.isIn(format) && !state.has(Feature.ONE_UNDO)
             ? OldManualChanges.withUncertainProvenance(state)

@@ -1,20 +1,20 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.selection.Facts;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Edit;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /// neither checks nor policies, so these come from a *model*, which is the record set of the files.
 /// An edit may bring a check that only its new backends pass. So a name takes the check only once
 /// one of its own backends has passed it, and follows only drains until then.
+@Legacy
 public final class LiveDefinition {
 
   private final State state;

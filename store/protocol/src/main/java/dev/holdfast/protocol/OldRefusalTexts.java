@@ -1,6 +1,7 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol;
 
 import dev.holdfast.format.Feature;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -9,15 +10,16 @@ import java.util.List;
 
 /// Refusals as logs before [Feature#REFUSAL_CAUSES] store them. Members of different releases
 /// compare checksums that include these texts, so they must never change.
-public final class OldRefusalTexts {
+@Legacy
+final class OldRefusalTexts {
 
   private OldRefusalTexts() {}
 
-  public static Outcome inReply(Outcome outcome, State state) {
+  static Outcome inReply(Outcome outcome, State state) {
     return outcome.withRefusals(refusal -> storedText(refusal, state));
   }
 
-  public static List<String> inAuditEntry(Outcome outcome, State state) {
+  static List<String> inAuditEntry(Outcome outcome, State state) {
     return AuditEntry.few(outcome.refusals(), refusal -> storedText(refusal, state).message());
   }
 

@@ -1,8 +1,9 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.format.Feature;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxEndpointsChanged;
@@ -10,7 +11,6 @@ import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.EndpointUpdate;
@@ -26,7 +26,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// The rules of a write that only logs of earlier formats need.
-public final class OldWriteRules {
+@Legacy
+final class OldWriteRules {
 
   private OldWriteRules() {}
 
@@ -35,7 +36,7 @@ public final class OldWriteRules {
   ///
   /// @param after the zones with the changes
   /// @param replace takes the updates that replace some of the changes
-  public static Zones withRemovals(
+  static Zones withRemovals(
       State state,
       Zones after,
       Collection<EndpointUpdate> changes,
@@ -70,7 +71,7 @@ public final class OldWriteRules {
   /// formats use `ChangeLimit`.
   ///
   /// @param written all endpoints that the change writes
-  public static List<Refusal> judgeZones(
+  static List<Refusal> judgeZones(
       Zones live, Collection<EndpointUpdate> written, OverrideUse overrides) {
     SortedMap<DomainName, Integer> changed = new TreeMap<>();
     for (EndpointUpdate one : written) {
@@ -97,7 +98,7 @@ public final class OldWriteRules {
 
   /// Formats 4 to 7 lift the guards on removals where a name's only address is replaced. Later
   /// formats decide that for each address family.
-  public static boolean isFreeReplacement(State state, String rule, GuardedChange change) {
+  static boolean isFreeReplacement(State state, String rule, GuardedChange change) {
     return state.has(Feature.EXEMPT_REMOVALS)
         && !state.has(Feature.ROUTINE_WRITES)
         && Guards.OF_REMOVALS.contains(rule)

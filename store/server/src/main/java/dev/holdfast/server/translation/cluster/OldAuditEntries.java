@@ -1,10 +1,12 @@
-package dev.holdfast.server.legacy;
+package dev.holdfast.server.translation.cluster;
 
+import dev.holdfast.format.Legacy;
 import dev.holdfast.v1.AuditEntry;
 import java.util.Set;
 
 /// Audit entries from before format 6. They have nothing but text, whose wording is fixed for good.
-public final class OldAuditEntries {
+@Legacy
+final class OldAuditEntries {
 
   private static final Set<String> DIRECT = Set.of("PutRecordSets", "DeleteRecordSets");
   private static final Set<String> ENACTING = Set.of("EnactPlan", "ImportZone");
@@ -14,7 +16,7 @@ public final class OldAuditEntries {
 
   /// Sets the fields that later entries store. The result of a command that found nothing to change
   /// begins with its count.
-  public static void addFacts(AuditEntry.Builder message) {
+  static void addFacts(AuditEntry.Builder message) {
     boolean isEnacting = ENACTING.contains(message.getCommand());
     boolean hasCount = isEnacting || DIRECT.contains(message.getCommand());
     message.setUnchanged(

@@ -1,15 +1,15 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /// [#withStoredMarks] needs the planner's version in a name's history, and its plan. The store
 /// forgets both, and a planner would then undo the change. Such a name is marked as
 /// [Provenance.InDoubt] instead.
+@Legacy
 public final class OldManualChanges {
 
   private final State state;
@@ -38,7 +39,7 @@ public final class OldManualChanges {
 
   /// Marks the names when format 8 begins. This must precede [#withStoredMarks], which takes any
   /// write from the time of forgotten plans for a planner's.
-  static State withUncertainProvenance(State state) {
+  public static State withUncertainProvenance(State state) {
     OldManualChanges edits = new OldManualChanges(state);
     Map<Provenance, Provenance> shared = new HashMap<>();
     List<EndpointUpdate> marked = new ArrayList<>();
@@ -127,7 +128,7 @@ public final class OldManualChanges {
   }
 
   /// Stores the marks that only history and plans show, before format 7 begins. Both expire.
-  static State withStoredMarks(State state) {
+  public static State withStoredMarks(State state) {
     if (state.has(Feature.DEFINITIONS)) {
       return state;
     }

@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.reports;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
@@ -6,6 +6,7 @@ import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Votes;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 /// A report counts for the names at which its caller plans. So a planner of one zone cannot take
 /// the backends of another one down. The names are those of the pools, which begin with them:
 /// `www.eu.example. A main`.
+@Legacy
 public final class BackendHealth {
 
   private final State state;
@@ -37,13 +39,6 @@ public final class BackendHealth {
     this.state = state;
     this.now = now;
     this.reports = state.backends().withoutExpired(now);
-  }
-
-  /// The votes that count at a name where the callers `strangers` may not plan.
-  public static Votes votesWithout(List<String> strangers, String check, State state) {
-    SortedMap<String, CheckResult> results = state.backends().results(check, state.clock());
-    results.keySet().removeIf(key -> strangers.contains(Reporter.of(key).caller()));
-    return new Votes(results);
   }
 
   /// The votes that count for the planner with this key, about one backend that it checks.

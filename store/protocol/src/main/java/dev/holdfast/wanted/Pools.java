@@ -1,11 +1,10 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.wanted;
 
+import dev.holdfast.format.Legacy;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.wanted.Definition;
-import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,6 +21,7 @@ import java.util.function.Predicate;
 ///
 /// @param inOrder the pools of each type and variant in the order of preference; a record's own
 ///   values are the last pool of each variant
+@Legacy
 public record Pools(List<Pool> inOrder) {
 
   public static final Pools NONE = new Pools(List.of());
@@ -128,12 +128,12 @@ public record Pools(List<Pool> inOrder) {
   }
 
   /// The addresses that the change removes in favour of an earlier pool.
-  List<Rdata> sparesGivenUp(RecordSets live, RecordSets next) {
+  public List<Rdata> sparesGivenUp(RecordSets live, RecordSets next) {
     return rankedOnlyIn(live, next, false);
   }
 
   /// The addresses that the change adds from the best pool in use, or from a better one.
-  List<Rdata> returned(RecordSets live, RecordSets next) {
+  public List<Rdata> returned(RecordSets live, RecordSets next) {
     return rankedOnlyIn(next, live, true);
   }
 

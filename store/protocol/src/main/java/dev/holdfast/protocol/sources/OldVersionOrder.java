@@ -1,5 +1,6 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.sources;
 
+import dev.holdfast.format.Legacy;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.HeadProgress;
@@ -10,13 +11,14 @@ import java.util.Optional;
 
 /// The order of versions in format 8, which asks other zones only about a zone without files. It
 /// still holds for version numbers.
-public final class OldVersionOrder {
+@Legacy
+final class OldVersionOrder {
 
   private OldVersionOrder() {}
 
   /// A later commit may have removed the zone's file, and moved its names into the file of the zone
   /// around it. The zone has no head then that would show this, so the source's other heads decide.
-  public static boolean isOutdatedElsewhere(State state, Offer offer, DomainName zone) {
+  static boolean isOutdatedElsewhere(State state, Offer offer, DomainName zone) {
     Source source = state.sources().byName().get(offer.source());
     Optional<SourceZone> stored = state.sources().find(offer.source(), zone);
     String key = offer.checkout().key();

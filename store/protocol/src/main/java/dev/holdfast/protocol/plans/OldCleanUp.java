@@ -1,9 +1,9 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.CleanUpTransitions;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
@@ -11,14 +11,15 @@ import dev.holdfast.zone.NameState;
 import java.util.Optional;
 
 /// Cleanup in the logs of formats 1 and 2.
-public final class OldCleanUp {
+@Legacy
+final class OldCleanUp {
 
   private OldCleanUp() {}
 
   /// Before `CLEAN_UP_OF_LIVE_PLANS`, cleanup also keeps plans that are live or in a history.
   ///
   /// @param outside the reason that an external provider gives to keep the plan
-  public static Optional<Outcome.Spared> neededFor(
+  static Optional<Outcome.Spared> neededFor(
       NameLookup names, Coverage coverage, Plan.Sealed plan, Optional<Outcome.Spared> outside) {
     Optional<Outcome.Spared> need = outside;
     for (DomainName owner : plan.contents().endpoints().keySet()) {

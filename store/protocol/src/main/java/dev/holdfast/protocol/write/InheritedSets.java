@@ -1,5 +1,6 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.write;
 
+import dev.holdfast.format.Legacy;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -11,6 +12,7 @@ import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.Pool.Member;
 import dev.holdfast.wanted.Pool.Status;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.Pools;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.function.UnaryOperator;
 ///
 /// The names of their pools mark these record sets, so the mark also reaches histories, the copies
 /// of a rollout and planners. Both names are stored, and must not change.
+@Legacy
 public final class InheritedSets {
 
   private static final String CHECKED = "(inherited)";

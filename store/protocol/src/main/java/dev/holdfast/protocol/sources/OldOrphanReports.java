@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.sources;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
@@ -6,7 +6,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// ReportOrphans, which only planners of release 0.3.0 send.
+@Legacy
 public final class OldOrphanReports {
 
   /// The most orphans that are stored by name for one planner. Further lists are only counted, and

@@ -1,9 +1,10 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.refresh;
 
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -17,6 +18,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Pools;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ import java.util.function.Predicate;
 ///
 /// Planners drain all other names, and only they bring addresses back. So a name is changed here
 /// only if a planner runs for its zone, and has it exactly as it wants it.
+@Legacy
 public final class DrainedNames {
   private final State state;
   private final Drain drain;

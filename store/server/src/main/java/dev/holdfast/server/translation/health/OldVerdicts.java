@@ -1,4 +1,4 @@
-package dev.holdfast.server.legacy;
+package dev.holdfast.server.translation.health;
 
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
@@ -6,7 +6,8 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Verdict;
 import dev.holdfast.backend.Vote;
 import dev.holdfast.backend.Votes;
-import dev.holdfast.protocol.legacy.BackendHealth;
+import dev.holdfast.format.Legacy;
+import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.State;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,29 +19,30 @@ import java.util.function.Predicate;
 
 /// Health states that are computed from the present reports, for formats that store none and for
 /// planners that select answers themselves.
-public final class OldVerdicts {
+@Legacy
+final class OldVerdicts {
 
   private final State state;
   private final Instant now;
   private final BackendHealth reported;
 
-  public OldVerdicts(State state, Instant now) {
+  OldVerdicts(State state, Instant now) {
     this.state = state;
     this.now = now;
     this.reported = new BackendHealth(state, now);
   }
 
-  public boolean isReportedDown(String check) {
+  boolean isReportedDown(String check) {
     return reported.isReportedDown(check);
   }
 
   /// The ballot to show for the whole store.
-  public Optional<Ballot> ballot(String check) {
+  Optional<Ballot> ballot(String check) {
     return ballotOf(reported.votes(check));
   }
 
   /// The ballot of those callers that `mayVote` accepts.
-  public Optional<Ballot> ballot(String check, Predicate<String> mayVote) {
+  Optional<Ballot> ballot(String check, Predicate<String> mayVote) {
     SortedMap<String, CheckResult> results = state.backends().results(check, now);
     results.keySet().removeIf(key -> !mayVote.test(Reporter.of(key).caller()));
     return ballotOf(new Votes(results));
@@ -61,7 +63,7 @@ public final class OldVerdicts {
   /// answers by themselves. Other planners' results that have not counted are left out.
   ///
   /// @param reporter the key of a planner whose report has the check
-  public Votes agreed(String check, String reporter) {
+  Votes agreed(String check, String reporter) {
     SortedMap<String, CheckResult> results =
         new TreeMap<>(reported.votes(check, reporter).results());
     results

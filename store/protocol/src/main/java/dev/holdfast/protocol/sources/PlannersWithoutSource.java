@@ -1,5 +1,6 @@
-package dev.holdfast.protocol.legacy;
+package dev.holdfast.protocol.sources;
 
+import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -7,13 +8,14 @@ import dev.holdfast.source.Offer;
 
 /// Finds planners of release 0.3.0 and earlier. They move no head, so their plans may come from
 /// newer files than the head of a zone.
-public final class PlannersWithoutSource {
+@Legacy
+final class PlannersWithoutSource {
 
   private PlannersWithoutSource() {}
 
   /// Whether a planner of an earlier release may have sealed a plan after the files were compared.
   /// A zone without a head has no record of that.
-  public static boolean mayHaveOvertaken(State state, Offer offer) {
+  static boolean mayHaveOvertaken(State state, Offer offer) {
     return state.plans().all().stream()
         .filter(plan -> plan.origin().isPlanner() && plan.origin().sourceFiles().isEmpty())
         .anyMatch(plan ->
@@ -24,7 +26,7 @@ public final class PlannersWithoutSource {
             });
   }
 
-  public static boolean reportOn(State state, DomainName zone) {
+  static boolean reportOn(State state, DomainName zone) {
     return state.planners().byKey().entrySet().stream()
         .anyMatch(it ->
             it.getValue().zones().containsKey(zone)
