@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -32,6 +33,20 @@ public record HealthChanged(State before, State after) implements StateChange {
   /// Visits planner and check of each stored result that was added, replaced or removed.
   public void forEachResult(BiConsumer<String, String> visitor) {
     before.backends().differences(after.backends(), visitor);
+  }
+
+  /// Whether a planner reports a check that was in no unexpired report of that planner.
+  public boolean bringsFirstResult() {
+    BackendReports known = before.backends().withoutExpired(after.clock());
+    AtomicBoolean isNew = new AtomicBoolean();
+    known.differences(
+        after.backends(),
+        (planner, check) -> {
+          if (!known.resultsOf(planner).containsKey(check)) {
+            isNew.set(true);
+          }
+        });
+    return isNew.get();
   }
 
   /// Visits the checks of which a ballot has changed.

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.delta;
 import dev.holdfast.access.Access;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
@@ -113,7 +114,26 @@ public sealed interface StateChange
   record TokensChanged(Access before, Access after) implements StateChange {}
 
   /// Planners have reported their zones and drift, were evicted, or have fallen silent.
-  record PlannersChanged(Planners before, Planners after) implements StateChange {}
+  record PlannersChanged(Planners before, Planners after) implements StateChange {
+
+    /// Visits the names at which a planner of the second state reports other drift than before,
+    /// once for each such planner. The names of an evicted planner are not visited.
+    public void forEachName(Consumer<DomainName> visitor) {
+      after
+          .byKey()
+          .forEach((planner, status) ->
+              Optional.ofNullable(before.byKey().get(planner))
+                  .map(PlannerStatus::names)
+                  .orElseGet(SortedTable::empty)
+                  .differences(
+                      status.names(),
+                      (owner, was, is) -> {
+                        if (!was.equals(is)) {
+                          visitor.accept(owner);
+                        }
+                      }));
+    }
+  }
 
   /// A source of plan files, its members, or its head in a zone has changed.
   record SourcesChanged(Sources before, Sources after) implements StateChange {

@@ -62,6 +62,12 @@ public final class StateDelta {
     return new StateDelta(before, after);
   }
 
+  /// The delta for a follower that has last seen `seen`. It is this one unless the follower has
+  /// missed a state, as it does when the node installs a snapshot.
+  public StateDelta since(State seen) {
+    return seen == before ? this : between(seen, after);
+  }
+
   public State before() {
     return before;
   }

@@ -49,6 +49,22 @@ public final class ZonesDelta {
     return new ZonesDelta(before, after);
   }
 
+  /// The delta for a follower that has last seen `seen`: see [StateDelta#since].
+  public ZonesDelta since(Zones seen) {
+    return seen == before ? this : between(seen, after);
+  }
+
+  /// Whether a zone was created or deleted. Unlike the [#changes], this also counts a zone that
+  /// came and went between the two versions.
+  public boolean touchesApexes() {
+    return before.apexes() != after.apexes();
+  }
+
+  /// Whether the index of aliases, which is derived from the names, may differ.
+  public boolean touchesAliases() {
+    return before.aliases() != after.aliases();
+  }
+
   public Zones before() {
     return before;
   }
