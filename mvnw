@@ -7,26 +7,10 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P) || exit 1
 JAVA_HOME=$(sh "$root/.mvn/get-jdk.sh") || exit 2
 export JAVA_HOME
 
-while IFS='=' read -r key value; do
-  case $key in
-    version) version=$value ;;
-    sha512) sha512=$value ;;
-  esac
-done <"$root/.mvn/maven.properties"
-
-maven=${MAVEN_USER_HOME:-${HOME:-/tmp}/.m2}/wrapper/dists/apache-maven-$version/holdfast
-if [ ! -x "$maven/bin/mvn" ]; then
-  repository=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}
-  echo "fetching Maven $version" >&2
-  if "$JAVA_HOME/bin/java" "$root/.mvn/FetchMaven.java" \
-    "$repository/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.zip" "$sha512" "$maven"; then
-    :
-  elif command -v mvn >/dev/null; then
-    echo "using the mvn on PATH instead" >&2
-    maven=
-  else
-    exit 1
-  fi
+maven=$(. "$root/.mvn/get-maven.sh")
+if [ -z "$maven" ]; then
+  command -v mvn >/dev/null || exit 1
+  echo "using the mvn on PATH instead" >&2
 fi
 
 # Maven's own libraries use native code and Unsafe; the first two options keep the JVM from warning about it at every start.

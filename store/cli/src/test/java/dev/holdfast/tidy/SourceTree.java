@@ -23,6 +23,9 @@ record SourceTree(List<SourceFile> files) {
   /// Files of the Google APIs that are shipped unchanged.
   private static final Path SHIPPED = Path.of("grpc-api/src/main/protobuf/google");
 
+  /// Apache's Maven wrapper, as its plugin generates it.
+  private static final Path WRAPPER = Path.of(".mvn/wrapper");
+
   /// Where a node started from the tree keeps its data.
   private static final String NODE_DATA = "data";
 
@@ -60,6 +63,7 @@ record SourceTree(List<SourceFile> files) {
       var noSources =
           NO_SOURCES.contains(directory.getFileName().toString())
               || directory.equals(root.resolve(SHIPPED))
+              || directory.equals(root.resolve(WRAPPER))
               || directory.equals(root.resolve(NODE_DATA));
       return noSources && !directory.equals(root)
           ? FileVisitResult.SKIP_SUBTREE
