@@ -14,6 +14,7 @@ import dev.holdfast.signing.Signing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -235,18 +236,14 @@ public record Zone(
       }
       more += change.answering();
     }
-    return new Zone(
-        name,
-        soa,
-        serial,
-        floor,
-        floorsBelow,
-        settings,
-        written(changes),
-        answering + more,
-        spent,
-        sweep,
-        rollOut);
+    return with(written(changes), answering + more);
+  }
+
+  private Zone with(SortedTable<DomainName, Endpoint> changed, int nowAnswering) {
+    return edited(it -> {
+      it.endpoints = changed;
+      it.answering = nowAnswering;
+    });
   }
 
   private SortedTable<DomainName, Endpoint> written(List<EndpointUpdate> changes) {
@@ -259,63 +256,19 @@ public record Zone(
   }
 
   public Zone with(ZoneSettings changed) {
-    return new Zone(
-        name,
-        soa,
-        serial,
-        floor,
-        floorsBelow,
-        changed,
-        endpoints,
-        answering,
-        spent,
-        sweep,
-        rollOut);
+    return edited(it -> it.settings = changed);
   }
 
   public Zone with(BudgetUsage changed) {
-    return new Zone(
-        name,
-        soa,
-        serial,
-        floor,
-        floorsBelow,
-        settings,
-        endpoints,
-        answering,
-        changed,
-        sweep,
-        rollOut);
+    return edited(it -> it.spent = changed);
   }
 
   public Zone with(Sweep changed) {
-    return new Zone(
-        name,
-        soa,
-        serial,
-        floor,
-        floorsBelow,
-        settings,
-        endpoints,
-        answering,
-        spent,
-        changed,
-        rollOut);
+    return edited(it -> it.sweep = changed);
   }
 
   public Zone with(Optional<RollOut> changed) {
-    return new Zone(
-        name,
-        soa,
-        serial,
-        floor,
-        floorsBelow,
-        settings,
-        endpoints,
-        answering,
-        spent,
-        sweep,
-        changed);
+    return edited(it -> it.rollOut = changed);
   }
 
   /// This zone without some of its deleted names. Their fence falls back to the floor.
@@ -327,61 +280,77 @@ public record Zone(
       }
       left = left.minus(owner);
     }
-    return new Zone(
-        name, soa, serial, floor, floorsBelow, settings, left, answering, spent, sweep, rollOut);
+    return with(left, answering);
   }
 
   public Zone with(Serial changed) {
-    return new Zone(
-        name,
-        soa,
-        changed,
-        floor,
-        floorsBelow,
-        settings,
-        endpoints,
-        answering,
-        spent,
-        sweep,
-        rollOut);
+    return edited(it -> it.serial = changed);
   }
 
   public Zone withSoa(Soa changed) {
-    return new Zone(
-        name,
-        changed,
-        serial,
-        floor,
-        floorsBelow,
-        settings,
-        endpoints,
-        answering,
-        spent,
-        sweep,
-        rollOut);
+    return edited(it -> it.soa = changed);
   }
 
   /// This zone once another within it is deleted, whose names are its own again.
   ///
   /// @param last the last generation drawn by then
   Zone without(DomainName apex, long last) {
-    return new Zone(
-        name,
-        soa,
-        serial,
-        floor,
-        floorsBelow.with(apex, last),
-        settings,
-        endpoints,
-        answering,
-        spent,
-        sweep,
-        rollOut);
+    return edited(it -> it.floorsBelow = floorsBelow.with(apex, last));
   }
 
   /// This zone with its serial moved forward: done once per accepted change, however many endpoints
   /// it touched.
   public Zone nextVersion() {
     return with(serial.next());
+  }
+
+  private Zone edited(Consumer<Builder> edit) {
+    Builder builder = new Builder(this);
+    edit.accept(builder);
+    return builder.build();
+  }
+
+  /// A mutable copy, so that a method names only the components that it changes.
+  private static final class Builder {
+    DomainName name;
+    Soa soa;
+    Serial serial;
+    long floor;
+    FloorsBelow floorsBelow;
+    ZoneSettings settings;
+    SortedTable<DomainName, Endpoint> endpoints;
+    int answering;
+    BudgetUsage spent;
+    Sweep sweep;
+    Optional<RollOut> rollOut;
+
+    Builder(Zone zone) {
+      name = zone.name;
+      soa = zone.soa;
+      serial = zone.serial;
+      floor = zone.floor;
+      floorsBelow = zone.floorsBelow;
+      settings = zone.settings;
+      endpoints = zone.endpoints;
+      answering = zone.answering;
+      spent = zone.spent;
+      sweep = zone.sweep;
+      rollOut = zone.rollOut;
+    }
+
+    Zone build() {
+      return new Zone(
+          name,
+          soa,
+          serial,
+          floor,
+          floorsBelow,
+          settings,
+          endpoints,
+          answering,
+          spent,
+          sweep,
+          rollOut);
+    }
   }
 }

@@ -17,6 +17,7 @@ import dev.holdfast.rejection.Rejections;
 import dev.holdfast.source.Sources;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
+import java.util.function.Consumer;
 import org.pcollections.TreePMap;
 
 /// The whole replicated state: an immutable value whose versions share structure.
@@ -145,83 +146,19 @@ public record State(
 
   /// This state under other rules.
   public State with(Rules changed) {
-    return new State(
-        changed,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.rules = changed);
   }
 
   public State with(Counters changed) {
-    return new State(
-        rules,
-        changed,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.counters = changed);
   }
 
   public State with(Zones changed) {
-    return new State(
-        rules,
-        counters,
-        changed,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.zones = changed);
   }
 
   public State with(Plans changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        changed,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.plans = changed);
   }
 
   public State with(Plan changed) {
@@ -229,175 +166,39 @@ public record State(
   }
 
   public State with(Targets changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        changed,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.targets = changed);
   }
 
   public State with(BackendReports changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        changed,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.backends = changed);
   }
 
   public State with(Planners changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        changed,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.planners = changed);
   }
 
   public State with(Drains changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        changed,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.drains = changed);
   }
 
   public State with(Sources changed) {
-    return changed == sources
-        ? this
-        : new State(
-            rules,
-            counters,
-            zones,
-            plans,
-            targets,
-            backends,
-            freezes,
-            overrides,
-            access,
-            requests,
-            audit,
-            planners,
-            drains,
-            changed,
-            verdicts,
-            rejections);
+    return changed == sources ? this : edited(it -> it.sources = changed);
   }
 
   public State with(Verdicts changed) {
-    return changed == verdicts
-        ? this
-        : new State(
-            rules,
-            counters,
-            zones,
-            plans,
-            targets,
-            backends,
-            freezes,
-            overrides,
-            access,
-            requests,
-            audit,
-            planners,
-            drains,
-            sources,
-            changed,
-            rejections);
+    return changed == verdicts ? this : edited(it -> it.verdicts = changed);
   }
 
   public State with(Rejections changed) {
-    return changed == rejections
-        ? this
-        : new State(
-            rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-            audit, planners, drains, sources, verdicts, changed);
+    return changed == rejections ? this : edited(it -> it.rejections = changed);
   }
 
   public State with(Freezes changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        changed,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.freezes = changed);
   }
 
   public State withOverrides(TreePMap<Long, GuardOverride> changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        changed,
-        access,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.overrides = changed);
   }
 
   /// This state with access control switched off, for trying a change regardless of its caller.
@@ -406,62 +207,79 @@ public record State(
   }
 
   public State with(Access changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        changed,
-        requests,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.access = changed);
   }
 
   public State with(RequestTable changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        changed,
-        audit,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.requests = changed);
   }
 
   public State with(AuditLog changed) {
-    return new State(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        changed,
-        planners,
-        drains,
-        sources,
-        verdicts,
-        rejections);
+    return edited(it -> it.audit = changed);
+  }
+
+  private State edited(Consumer<Builder> edit) {
+    Builder builder = new Builder(this);
+    edit.accept(builder);
+    return builder.build();
+  }
+
+  /// A mutable copy, so that a method names only the component that it changes.
+  private static final class Builder {
+    Rules rules;
+    Counters counters;
+    Zones zones;
+    Plans plans;
+    Targets targets;
+    BackendReports backends;
+    Freezes freezes;
+    TreePMap<Long, GuardOverride> overrides;
+    Access access;
+    RequestTable requests;
+    AuditLog audit;
+    Planners planners;
+    Drains drains;
+    Sources sources;
+    Verdicts verdicts;
+    Rejections rejections;
+
+    Builder(State state) {
+      rules = state.rules;
+      counters = state.counters;
+      zones = state.zones;
+      plans = state.plans;
+      targets = state.targets;
+      backends = state.backends;
+      freezes = state.freezes;
+      overrides = state.overrides;
+      access = state.access;
+      requests = state.requests;
+      audit = state.audit;
+      planners = state.planners;
+      drains = state.drains;
+      sources = state.sources;
+      verdicts = state.verdicts;
+      rejections = state.rejections;
+    }
+
+    State build() {
+      return new State(
+          rules,
+          counters,
+          zones,
+          plans,
+          targets,
+          backends,
+          freezes,
+          overrides,
+          access,
+          requests,
+          audit,
+          planners,
+          drains,
+          sources,
+          verdicts,
+          rejections);
+    }
   }
 }
