@@ -10,6 +10,7 @@
 /// The subpackages build on each other in this order:
 ///
 /// - `state` has the state, commands, outcomes and refusals.
+/// - `delta` names the changes between two states, for the code that follows the state.
 /// - `verdicts` turns the reports of planners into verdicts on backends.
 /// - `selection` selects the answer of a name from its definition, the verdicts and the drains.
 /// - `write` makes contents live, behind the fence, the freezes and the guards.

@@ -3,8 +3,9 @@ package dev.holdfast.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateDelta;
 import dev.holdfast.protocol.refresh.AnswerIndex;
-import dev.holdfast.protocol.refresh.CheckChanges;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -83,12 +84,12 @@ final class RefreshesTest {
     State before = store.state();
 
     agents.votes("b/team pass");
-    assertThat(CheckChanges.exist(before, store.state())).isFalse();
+    assertThat(changesFacts(before)).isFalse();
 
     agents.votes("a/team 10.0.0.1=down");
     agents.votes("b/team 10.0.0.1=down");
     agents.report("10.0.0.1=down");
-    assertThat(CheckChanges.exist(before, store.state())).isTrue();
+    assertThat(changesFacts(before)).isTrue();
   }
 
   @Test
@@ -163,5 +164,10 @@ final class RefreshesTest {
 
   private Step run(String line) {
     return store.accept("ada", ScriptCommand.parse(store.state(), line));
+  }
+
+  private boolean changesFacts(State before) {
+    return StateDelta.between(before, store.state()).changes().stream()
+        .anyMatch(change -> change instanceof HealthChanged health && health.changesFacts());
   }
 }

@@ -94,6 +94,17 @@ class StateDeltaTest {
     assertThat(kinds(StateDelta.between(expired, later))).containsExactly("ClockMoved");
   }
 
+  @Test
+  void aFollowerThatHasMissedAStateGetsItsChangesToo() {
+    State seen = store.state();
+    store.apply(freeze(DomainName.of("api.example.")));
+    StateDelta published = deltaOf(store.put("www.example.", a(1)));
+
+    assertThat(published.since(published.before())).isSameAs(published);
+    assertThat(kinds(published)).doesNotContain("FreezesChanged");
+    assertThat(kinds(published.since(seen))).contains("FreezesChanged", "NamesWritten");
+  }
+
   private static Command freeze(DomainName owner) {
     return new Command.Freeze(new Command.Held.Endpoints(List.of(owner)));
   }

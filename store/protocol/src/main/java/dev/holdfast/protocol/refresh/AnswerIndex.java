@@ -6,7 +6,32 @@ import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
-import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
@@ -71,25 +96,9 @@ public final class AnswerIndex {
 
   /// Takes in the newest state and the time. States may be skipped.
   public void moveTo(State newest, Instant now) {
-    State before = state;
-    state = newest.at(now);
-    List<DomainName> written = new ArrayList<>();
-    List<EndpointUpdate> targets = new ArrayList<>();
-    before
-        .zones()
-        .byName()
-        .differences(
-            state.zones().byName(),
-            (apex, was, is) -> takeIn(before.zones(), apex, was, is, written, targets));
-    List<List<DomainName>> causes = new ArrayList<>(ofReports(before));
-    causes.addAll(
-        List.of(
-            ofDrains(before),
-            ofPlans(before),
-            written,
-            proposed,
-            ofObstacles(before),
-            Refreshes.followers(before.zones(), state.zones(), targets).toList()));
+    StateDelta delta = StateDelta.between(state, newest.at(now));
+    state = delta.after();
+    List<List<DomainName>> causes = new Move(delta).causes();
     unused.moveTo(state);
     proposed = List.of();
     causes.removeIf(List::isEmpty);
@@ -122,34 +131,109 @@ public final class AnswerIndex {
     return abnormal;
   }
 
-  private void takeIn(
-      Zones before,
-      DomainName apex,
-      Optional<Zone> was,
-      Optional<Zone> is,
-      List<DomainName> written,
-      List<EndpointUpdate> targets) {
-    if (was.isPresent() != is.isPresent()) {
-      moveCut(before, apex, written);
+  /// Updates the defined names, and finds the names that one delta makes stale.
+  private final class Move {
+    private final StateDelta delta;
+    private final Zones before;
+    private final List<DomainName> written = new ArrayList<>();
+    private final List<EndpointUpdate> targets = new ArrayList<>();
+    private List<List<DomainName>> checked = List.of();
+    private List<DomainName> drained = List.of();
+    private List<DomainName> planned = List.of();
+    private boolean changesCuts;
+    private boolean changesAllFacts;
+
+    Move(StateDelta delta) {
+      this.delta = delta;
+      this.before = delta.before().zones();
     }
-    endpoints(was)
-        .differences(
-            endpoints(is),
-            (owner, gone, added) -> {
-              Definition old = gone.map(it -> it.live().definition()).orElse(Definition.NONE);
-              Definition next = added.map(it -> it.live().definition()).orElse(Definition.NONE);
-              if (!old.isEmpty() || !next.isEmpty() || hasPools(gone) || hasPools(added)) {
-                redefine(
-                    before,
-                    (was.isPresent() ? before : state.zones()).nameIn(apex, owner),
-                    (is.isPresent() ? state.zones() : before).nameIn(apex, owner),
-                    !old.equals(next),
-                    written);
-              }
-              if (added.isPresent() && state.zones().aliases().followers() > 0) {
-                targets.add(new EndpointUpdate(new NameState(owner, was, gone), added.get()));
-              }
-            });
+
+    /// The stale names, in one list for each cause. The changes of zones come first in a delta, so
+    /// the later ones find the defined names up to date.
+    List<List<DomainName>> causes() {
+      delta.changes().forEach(this::takeIn);
+      List<List<DomainName>> causes =
+          new ArrayList<>(
+              changesAllFacts
+                  ? List.of(defined.where(_ -> true), List.copyOf(undefined.keySet()))
+                  : checked);
+      // A new or deleted zone may move the target of an ALIAS into another zone.
+      List<DomainName> unblocked =
+          new ArrayList<>(changesCuts ? defined.where(Definition::hasTargets) : List.of());
+      unblocked.addAll(held.affected(delta, due.names()));
+      causes.addAll(
+          List.of(
+              drained,
+              planned,
+              written,
+              proposed,
+              unblocked,
+              Refreshes.followers(before, state.zones(), targets).toList()));
+      return causes;
+    }
+
+    private void takeIn(StateChange change) {
+      switch (change) {
+        case ZoneCreated(Zone zone) -> ofCut(zone.name(), Optional.empty(), Optional.of(zone));
+        case ZoneDeleted(Zone zone) -> ofCut(zone.name(), Optional.of(zone), Optional.empty());
+        case NamesWritten it -> it.forEach(nameVisitor(it.apex(), Optional.of(it.before()), true));
+        case HealthChanged it -> checked = ofHealth(it);
+        case DrainsChanged it -> drained = ofDrains(it);
+        case PlansChanged it -> planned = ofPlans(it);
+        case RolesChanged _ -> changesAllFacts = true;
+        case RulesChanged it -> changesAllFacts |= it.changesFormat();
+        // The end of a rejection decides whether a name misses the pools that a put has replaced.
+        case RejectionsChanged it -> it.forEach((owner, _, _) -> written.add(owner));
+        // These only hold or free an answer, which HeldNames notices.
+        case FreezesChanged _, GuardsChanged _, OverridesChanged _, ClockMoved _ -> {}
+        case SoaChanged _,
+            FloorsChanged _,
+            SigningChanged _,
+            RollOutChanged _,
+            OptionsChanged _,
+            UsageCounted _,
+            TokensChanged _,
+            PlannersChanged _,
+            SourcesChanged _,
+            ProvidersChanged _,
+            CommandsRecorded _ -> {}
+      }
+    }
+
+    private void ofCut(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
+      changesCuts = true;
+      moveCut(before, apex, written);
+      SortedTable.Visitor<DomainName, Endpoint> visitor = nameVisitor(apex, was, is.isPresent());
+      was.ifPresent(zone ->
+          zone.endpoints()
+              .forEach(
+                  (owner, gone) -> visitor.differs(owner, Optional.of(gone), Optional.empty())));
+      is.ifPresent(zone ->
+          zone.endpoints()
+              .forEach(
+                  (owner, added) -> visitor.differs(owner, Optional.empty(), Optional.of(added))));
+    }
+
+    /// @param was the zone in the first state
+    /// @param remains whether the second state has the zone
+    private SortedTable.Visitor<DomainName, Endpoint> nameVisitor(
+        DomainName apex, Optional<Zone> was, boolean remains) {
+      return (owner, gone, added) -> {
+        Definition old = gone.map(it -> it.live().definition()).orElse(Definition.NONE);
+        Definition next = added.map(it -> it.live().definition()).orElse(Definition.NONE);
+        if (!old.isEmpty() || !next.isEmpty() || hasPools(gone) || hasPools(added)) {
+          redefine(
+              before,
+              (was.isPresent() ? before : state.zones()).nameIn(apex, owner),
+              (remains ? state.zones() : before).nameIn(apex, owner),
+              !old.equals(next),
+              written);
+        }
+        if (added.isPresent() && state.zones().aliases().followers() > 0) {
+          targets.add(new EndpointUpdate(new NameState(owner, was, gone), added.get()));
+        }
+      };
+    }
   }
 
   /// Whether it has pools of an earlier release, or its files have some that a put may have
@@ -194,47 +278,32 @@ public final class AnswerIndex {
     return name.owner().equals(owner) ? name.definition() : Definition.NONE;
   }
 
-  private static SortedTable<DomainName, Endpoint> endpoints(Optional<Zone> zone) {
-    return zone.map(Zone::endpoints).orElseGet(SortedTable::empty);
-  }
-
   /// The names of each check whose result has changed.
-  private List<List<DomainName>> ofReports(State before) {
-    Set<String> checks = CheckChanges.touched(before, state);
+  private List<List<DomainName>> ofHealth(HealthChanged health) {
+    Set<String> checks = health.touchedChecks();
     unused.addCandidates(checks);
-    if (before.access().enabled() != state.access().enabled()
-        || before.access().grants() != state.access().grants()
-        || before.rules().format() != state.rules().format()) {
-      return List.of(defined.where(_ -> true), List.copyOf(undefined.keySet()));
-    }
     return checks.stream()
-        .filter(it -> CheckChanges.matters(it, before, state))
+        .filter(health::changesFacts)
         .flatMap(it -> Stream.of(defined.checkedBy(it), onTrial.checkedBy(it)))
         .toList();
   }
 
   /// The names without a definition at which a new plan waits.
-  private List<DomainName> ofPlans(State before) {
-    if (undefined.isEmpty() || before.plans() == state.plans()) {
+  private List<DomainName> ofPlans(PlansChanged plans) {
+    if (undefined.isEmpty()) {
       return List.of();
     }
-    return state.plans().sealedNewestFirst().stream()
-        .filter(
-            plan -> !(before.plans().find(plan.generation()).orElse(null) instanceof Plan.Sealed))
+    return plans.sealed().stream()
         .flatMap(plan -> plan.contents().endpoints().keySet().stream())
         .filter(undefined::containsKey)
         .toList();
   }
 
   /// The names that a drain may concern which has begun, ended or expired.
-  private List<DomainName> ofDrains(State before) {
+  private List<DomainName> ofDrains(DrainsChanged drains) {
     Drains changed = Drains.NONE;
-    for (State one : List.of(before, state)) {
-      for (Drain drain : one.drains().inForce(one.clock())) {
-        if (isInForce(before, drain) != isInForce(state, drain)) {
-          changed = changed.with(drain);
-        }
-      }
+    for (Drain drain : Stream.concat(drains.began().stream(), drains.ended().stream()).toList()) {
+      changed = changed.with(drain);
     }
     Drains all = changed;
     return all == Drains.NONE
@@ -242,20 +311,6 @@ public final class AnswerIndex {
         : defined.where(it ->
             it.hasTargets()
                 || it.addresses().stream().anyMatch(address -> !all.holding(address).isEmpty()));
-  }
-
-  private static boolean isInForce(State state, Drain drain) {
-    return state.drains().find(drain.id()).isPresent() && !drain.isExpired(state.clock());
-  }
-
-  /// The names whose way may have become free, and those whose targets may have changed zones.
-  private List<DomainName> ofObstacles(State before) {
-    List<DomainName> names = new ArrayList<>();
-    if (before.zones().apexes() != state.zones().apexes()) {
-      names.addAll(defined.where(Definition::hasTargets));
-    }
-    names.addAll(held.affected(before, state, due.names()));
-    return names;
   }
 
   private void examine(List<List<DomainName>> causes) {

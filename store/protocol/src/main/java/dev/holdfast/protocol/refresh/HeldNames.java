@@ -4,17 +4,41 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.ZoneSettings;
-import dev.holdfast.zone.Zones;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,22 +94,30 @@ final class HeldNames {
   }
 
   void addIfHeld(NameState name, NameCondition condition, Instant now) {
-    if (condition.obstacle() == NameCondition.Obstacle.FROZEN) {
-      frozen.add(name.owner());
-    } else if (condition.obstacle() == NameCondition.Obstacle.GUARD) {
-      Instant expiry =
-          name.settings()
-              .velocity()
-              .flatMap(
-                  limit -> name.endpoint().orElseThrow().removals().nextExpiry(limit.window(), now))
-              .orElse(Instant.MAX);
-      guarded.put(name.owner(), expiry);
-      expect(expiry);
-      if (!LOCAL_RULES.contains(condition.guard())
-          || name.definition().hasTargets()
-          || name.definition().failsClosed()) {
-        dependent.add(name.owner());
-      }
+    switch (condition.obstacle()) {
+      case FROZEN -> frozen.add(name.owner());
+      case GUARD -> addGuarded(name, condition, now);
+      // These end with a write of the name or a change of its facts, which the index follows
+      // itself.
+      case NONE, REFRESH_DUE, POLICY, LAST_VALUE, NO_DEFINITION -> {}
+      // Only with this case does the compiler demand all constants in a switch statement.
+      case null -> throw new IllegalArgumentException(name.owner() + " has no obstacle");
+    }
+  }
+
+  private void addGuarded(NameState name, NameCondition condition, Instant now) {
+    Instant expiry =
+        name.settings()
+            .velocity()
+            .flatMap(
+                limit -> name.endpoint().orElseThrow().removals().nextExpiry(limit.window(), now))
+            .orElse(Instant.MAX);
+    guarded.put(name.owner(), expiry);
+    expect(expiry);
+    if (!LOCAL_RULES.contains(condition.guard())
+        || name.definition().hasTargets()
+        || name.definition().failsClosed()) {
+      dependent.add(name.owner());
     }
   }
 
@@ -93,24 +125,66 @@ final class HeldNames {
     nextExpiry = expiry.isBefore(nextExpiry) ? expiry : nextExpiry;
   }
 
-  /// The names whose obstacle may differ between two states. The caller has to examine them again.
+  /// How a change may free a held answer, or hold one that is due.
+  private enum Reach {
+    /// It changes the freeze or the guards in force at some names.
+    CONTROLS,
+    /// It may lift a guard at any name.
+    ALL_GUARDS,
+    NONE
+  }
+
+  private static Reach reach(StateChange change) {
+    return switch (change) {
+      case FreezesChanged _, GuardsChanged _ -> Reach.CONTROLS;
+      case OverridesChanged _, RulesChanged _ -> Reach.ALL_GUARDS;
+      // The names that depend on other names are examined after any change of a zone.
+      case ZoneCreated _,
+          ZoneDeleted _,
+          NamesWritten _,
+          SoaChanged _,
+          FloorsChanged _,
+          SigningChanged _,
+          RollOutChanged _,
+          OptionsChanged _,
+          UsageCounted _ ->
+          Reach.NONE;
+      // The index examines all names whose facts change, whether they are held or not.
+      case HealthChanged _, DrainsChanged _, RolesChanged _ -> Reach.NONE;
+      // Each guarded name has its own deadline, which is compared with the clock in every move.
+      case ClockMoved _ -> Reach.NONE;
+      case PlansChanged _,
+          TokensChanged _,
+          PlannersChanged _,
+          SourcesChanged _,
+          RejectionsChanged _,
+          ProvidersChanged _,
+          CommandsRecorded _ ->
+          Reach.NONE;
+    };
+  }
+
+  /// The names whose obstacle `delta` may have changed. The caller has to examine them again.
   ///
   /// @param due the names that wait for a refresh, which a new freeze or guard may hold
-  List<DomainName> affected(State before, State after, Collection<DomainName> due) {
+  List<DomainName> affected(StateDelta delta, Collection<DomainName> due) {
+    State before = delta.before();
+    State after = delta.after();
+    Set<Reach> reaches = EnumSet.noneOf(Reach.class);
+    delta.changes().forEach(change -> reaches.add(reach(change)));
     List<DomainName> names = new ArrayList<>();
-    if (before.freezes() != after.freezes() || haveOtherGuards(before.zones(), after.zones())) {
+    if (reaches.contains(Reach.CONTROLS)) {
       Stream.of(frozen, guarded.keySet(), due)
           .flatMap(Collection::stream)
           .filter(owner -> !Controls.at(before, owner).equals(Controls.at(after, owner)))
           .sorted()
           .forEach(names::add);
     }
-    if (!guarded.isEmpty()
-        && (haveOtherOverrides(before, after) || !before.rules().equals(after.rules()))) {
+    if (reaches.contains(Reach.ALL_GUARDS)) {
       names.addAll(guarded.keySet());
     }
     addExpired(after.clock(), names);
-    hasUnseenWrites |= before.zones() != after.zones() && !dependent.isEmpty();
+    hasUnseenWrites |= !delta.zones().changes().isEmpty() && !dependent.isEmpty();
     if (hasUnseenWrites
         && Duration.between(writesSeenAt, after.clock()).abs().compareTo(WRITE_PAUSE) >= 0) {
       hasUnseenWrites = false;
@@ -132,27 +206,5 @@ final class HeldNames {
         names.add(owner);
       }
     });
-  }
-
-  private static boolean haveOtherGuards(Zones before, Zones after) {
-    List<DomainName> changed = new ArrayList<>();
-    before
-        .byName()
-        .differences(
-            after.byName(),
-            (apex, was, is) -> {
-              ZoneSettings old = was.map(Zone::settings).orElse(ZoneSettings.DEFAULT);
-              ZoneSettings next = is.map(Zone::settings).orElse(ZoneSettings.DEFAULT);
-              if (!old.guards().equals(next.guards()) || old.guardsAt() != next.guardsAt()) {
-                changed.add(apex);
-              }
-            });
-    return !changed.isEmpty();
-  }
-
-  private static boolean haveOtherOverrides(State before, State after) {
-    return before.overrides() != after.overrides()
-        || after.overrides().values().stream()
-            .anyMatch(it -> it.isExpired(before.clock()) != it.isExpired(after.clock()));
   }
 }

@@ -19,7 +19,8 @@ import java.util.Optional;
 /// healthy and answered. No rule reads more of those than their places.
 ///
 /// The many names of a shared backend mostly have the same shape. The ordinary rules judge the
-/// first of them, and the others take its result with their own addresses.
+/// first of them, and the others take its result with their own addresses. `ShapeInputsTest` fails
+/// if a rule reads a part of a name that the shape lacks.
 public final class Shape {
 
   /// Addresses are found by a linear search.
