@@ -20,6 +20,7 @@ import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.chaos.simulation.fault.Fault;
 import dev.holdfast.chaos.simulation.fault.Injector;
 import dev.holdfast.chaos.simulation.fault.Schedule;
+import dev.holdfast.chaos.simulation.follower.FollowersAgree;
 import dev.holdfast.chaos.simulation.judge.AsWantedOrListed;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.judge.ReferenceReplica;
@@ -39,10 +40,12 @@ final class Run {
 
   private static final long STARTING_MICROS = 5_000_000;
   private static final long ASKED_EVERY_MICROS = 16_000;
+  private static final int FOLLOWERS_EVERY = 11;
 
   private final Schedule schedule;
   private final Timeline timeline = new Timeline();
   private final Tally tally = new Tally();
+  private final FollowersAgree followers;
   private final EventLog eventLog;
   private final SeededRandom random;
   private final ReferenceReplica witness;
@@ -58,6 +61,10 @@ final class Run {
     this.schedule = schedule;
     this.eventLog = new EventLog(timeline, logged);
     this.random = new SeededRandom(schedule.seed());
+    this.followers =
+        new FollowersAgree(
+            schedule.seed() % FOLLOWERS_EVERY == 0,
+            () -> tally.count(CoverageGoal.FOLLOWERS_COMPARED));
     Rules rules = Bounds.draw(random.fork("limits"));
     ProcessBehaviour behaviour = new ProcessBehaviour(random.fork("habits"));
     PlanSources sources = new PlanSources(timeline, behaviour, random.fork("sources"), tally);
@@ -67,7 +74,8 @@ final class Run {
             SimulatedNames.all(),
             SimulatedNames.PLANNED,
             tally,
-            List.of(new CommandLog(eventLog, tally), sources.judge(), sources::carriedOut));
+            List.of(
+                new CommandLog(eventLog, tally), sources.judge(), sources::carriedOut, followers));
     SeededRandom size = random.fork("cluster");
     this.cluster =
         new Cluster(
@@ -156,6 +164,7 @@ final class Run {
         () -> cluster.members().stream().allMatch(it -> it.applied() == witness.last()),
         "the nodes have not come to the same log");
     witness.compareAll(cluster.members());
+    followers.requireNoneStale();
   }
 
   // While faults happen.

@@ -1,22 +1,19 @@
 package dev.holdfast.chaos.simulation;
 
-import dev.holdfast.chaos.simulation.engine.EventLog;
-import java.util.List;
-import java.util.Map;
+import dev.holdfast.chaos.simulation.engine.Counted;
+import dev.holdfast.chaos.simulation.single.RunContext;
 
 /// A simulation with one copy of the state and no Raft, in which a run takes milliseconds.
 ///
 /// @param <S> the situations that its runs count
-public interface Scenario<S> {
+public interface Scenario<S extends Enum<S> & Counted> {
 
   /// The run of one seed.
-  interface Play<S> {
+  interface Play<S extends Enum<S> & Counted> {
     /// @throws dev.holdfast.chaos.simulation.judge.BreachException if a property does not hold
     void play();
 
-    Map<S, Long> counts();
-
-    List<EventLog.Line> eventLog();
+    RunContext<S> context();
   }
 
   /// The option of `holdfast chaos simulate` that selects this scenario.

@@ -33,7 +33,9 @@ public record ScenarioReport<S extends Enum<S> & Counted>(
     StringBuilder text =
         new StringBuilder("Seed %d breaks a property: %s.%n".formatted(seed, found.property));
     text.append("What happens, in seconds of simulated time:%n".formatted());
-    run.eventLog()
+    run.context()
+        .eventLog()
+        .lines()
         .forEach(line ->
             text.append(
                 "%5d %s: %s%n".formatted(line.atMicros() / 1_000_000, line.who(), line.what())));
@@ -55,7 +57,9 @@ public record ScenarioReport<S extends Enum<S> & Counted>(
       long seed = options.firstSeed() + seeds - 1;
       Scenario.Play<S> run = scenario.begin(seed, false);
       Optional<Breach> breach = attempt(run, seed);
-      run.counts().forEach((situation, count) -> counts.merge(situation, count, Long::sum));
+      run.context()
+          .counts()
+          .forEach((situation, count) -> counts.merge(situation, count, Long::sum));
       Duration took = Duration.ofNanos(System.nanoTime() - begunNanos);
       ScenarioReport<S> result =
           new ScenarioReport<>(
@@ -72,6 +76,7 @@ public record ScenarioReport<S extends Enum<S> & Counted>(
   private static Optional<Breach> attempt(Scenario.Play<?> run, long seed) {
     try {
       run.play();
+      run.context().requireNoStaleFollower();
       return Optional.empty();
     } catch (BreachException broken) {
       return Optional.of(new Breach(seed, broken.promise(), broken.getMessage()));

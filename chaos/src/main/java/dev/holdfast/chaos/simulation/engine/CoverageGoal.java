@@ -28,6 +28,7 @@ public enum CoverageGoal implements Counted {
   REQUEST_REPEATED("repeated requests answered from memory"),
   REQUEST_GIVEN_UP("requests given up"),
   COMMAND_ACCEPTED("commands accepted"),
+  FOLLOWERS_COMPARED("commands after which the followers were compared with new ones"),
   COMMAND_REFUSED("commands refused"),
   PLAN_ABANDONED("plans left open by their planner"),
   PLAN_SEALED("plans sealed"),

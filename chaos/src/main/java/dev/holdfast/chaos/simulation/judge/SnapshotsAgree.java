@@ -12,9 +12,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.SplittableRandom;
 
 /// A node that has loaded a snapshot applies a command exactly like a node that has applied the
 /// whole log. This judge is for the simulations that have only one copy of the state.
@@ -23,26 +20,18 @@ import java.util.SplittableRandom;
 /// finds the same object. If such a shortcut changed a result, replicas would diverge after a
 /// restart. So would they if a snapshot lacked something that a rule reads.
 ///
-/// A copy costs far more than a command, so only a sample of the steps gets one. The more often a
-/// kind of command has occurred in a run, the less likely is its next copy, so that frequent
-/// reports do not crowd out a rare rollback.
+/// A copy costs far more than a command, so only a [Sample] of the steps gets one.
 public final class SnapshotsAgree {
 
   private static final String PROMISE = "snapshots agree";
 
-  /// The first command of each kind is sampled once in this many runs.
-  private static final int RARITY = 16;
-
-  private final Map<Class<?>, Integer> seen = new HashMap<>();
+  private final Sample sample = new Sample(16);
 
   /// @param step the result of `request` in `before` at the time `stamp`
   /// @return whether this step was in the sample
   /// @throws BreachException if the copy gives another reply, other events or another checksum
   public boolean judge(State before, Request request, Instant stamp, Step step) {
-    int occurrence = seen.merge(request.command().getClass(), 1, Integer::sum);
-    // The sample has its own random numbers, so it does not change what a seed plays.
-    var random = new SplittableRandom(31 * stamp.toEpochMilli() + before.revision());
-    if (random.nextInt(RARITY * occurrence) != 0) {
+    if (!sample.includes(request.command().getClass(), before, stamp)) {
       return false;
     }
     Step ofCopy = Protocol.apply(fromSnapshot(before), request, stamp);

@@ -51,7 +51,7 @@ final class NewNameJudge {
   private static Map<DomainName, RecordSets> records(Zones zones) {
     Map<DomainName, RecordSets> live = new HashMap<>();
     zones
-        .find(Store.ZONE)
+        .find(Run.ZONE)
         .orElseThrow()
         .endpoints()
         .forEach((owner, it) -> live.put(owner, it.live().contents()));

@@ -3,10 +3,13 @@ package dev.holdfast.chaos.simulation.plans;
 import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.chaos.simulation.Scenario;
-import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
-import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.judge.BreachException;
+import dev.holdfast.chaos.simulation.single.Agents;
+import dev.holdfast.chaos.simulation.single.RunContext;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.chaos.simulation.single.Work;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.plan.Atomicity;
@@ -14,6 +17,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -22,6 +26,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Soa;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,6 +44,12 @@ import java.util.stream.Stream;
 /// names below wildcards and a delegation. Freezes and a guard hold single names in both.
 final class Run implements Scenario.Play<Situation> {
 
+  static final DomainName ZONE = DomainName.of("example.");
+  private static final Soa SOA = new Soa(60, ZONE, ZONE, 60, 60, 60, 60);
+  private static final RecordSet NAME_SERVER =
+      RecordSet.of(RecordType.NS, 60, Rdata.of(DomainName.of("ns.invalid.").toWire()));
+
+  private static final int FOLLOWERS_EVERY = 11;
   private static final int STEPS = 25;
   private static final int ROUNDS_OF_NEW_NAMES = 3;
   private static final int WHOLE_SLICE = 1_000;
@@ -48,40 +59,43 @@ final class Run implements Scenario.Play<Situation> {
 
   private static final int TTL_SECONDS = 60;
   private static final int REFUSED_TTL_SECONDS = 5;
-  private static final List<DomainName> HOSTS = below(Store.ZONE, "h1 h2 h3 h4 h5");
+  private static final List<DomainName> HOSTS = below(ZONE, "h1 h2 h3 h4 h5");
 
   /// Names that a plan may add below a wildcard. Clients also ask for others.
   private static final String NESTED = "a x.a y.a z.x.a *.a *.x.a b x.b";
 
   private final SeededRandom random;
+  private final RunContext<Situation> context;
   private final Store store;
+  private final Judges judges;
   private final Set<DomainName> frozen = new TreeSet<>();
   private int addresses;
 
   Run(long seed, boolean isLogged) {
     this.random = new SeededRandom(seed);
-    this.store = new Store(isLogged);
+    this.context =
+        new RunContext<>(
+            new RunContext.Sampling<>(
+                Situation.SNAPSHOT_COPY, Situation.FOLLOWERS_COMPARED, FOLLOWERS_EVERY),
+            seed,
+            isLogged);
+    this.store = context.newStore(State.EMPTY);
+    this.judges = new Judges(context);
+    store.listen(judges);
   }
 
   @Override
-  public Map<Situation, Long> counts() {
-    return store.counts;
-  }
-
-  @Override
-  public List<EventLog.Line> eventLog() {
-    return store.eventLog.lines();
+  public RunContext<Situation> context() {
+    return context;
   }
 
   @Override
   public void play() {
-    store.operate(
-        new Command.CreateZone(
-            Store.ZONE, Store.SOA, Serial.FIRST, RecordSets.of(Store.NAME_SERVER)));
+    operate(new Command.CreateZone(ZONE, SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
     HOSTS.forEach(this::put);
     playAtomicPlans();
     for (int round = 0; round < ROUNDS_OF_NEW_NAMES; round++) {
-      playNewNames(DomainName.of("r" + round + "." + Store.ZONE));
+      playNewNames(DomainName.of("r" + round + "." + ZONE));
     }
   }
 
@@ -106,7 +120,7 @@ final class Run implements Scenario.Play<Situation> {
     boolean isAtomic = !isOfImport && random.happens(0.6);
     long generation = open(isAtomic);
     if (isAtomic || isOfImport) {
-      store.wholePlans.add(generation, contents, isOfImport);
+      judges.wholePlans.add(generation, contents, isOfImport);
     }
     if (random.happens(0.1)) {
       put(random.pick(HOSTS));
@@ -116,20 +130,18 @@ final class Run implements Scenario.Play<Situation> {
 
   /// One command of an operator or another program.
   private void interfere() {
-    long plan = Math.max(1, store.read().lastGeneration() - random.below(3));
+    long plan = Math.max(1, store.state().lastGeneration() - random.below(3));
     switch (random.below(10)) {
       case 0, 1 -> toggleFreeze(random.pick(HOSTS));
       case 2 -> put(random.pick(HOSTS));
       case 3 -> setGuard(random.happens(0.5));
       case 4 -> setStages(random.happens(0.5));
-      case 5 -> store.operate(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
-      case 6 -> store.operate(new Command.ClaimEnactment("provider", plan, Duration.ofSeconds(1)));
-      case 7 ->
-          store.operate(
-              new Command.ImportZone(Store.ZONE, Store.SOA, Serial.FIRST, plan, List.of()));
+      case 5 -> operate(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
+      case 6 -> operate(new Command.ClaimEnactment("provider", plan, Duration.ofSeconds(1)));
+      case 7 -> operate(new Command.ImportZone(ZONE, SOA, Serial.FIRST, plan, List.of()));
       default -> {
         boolean isAll = random.happens(0.5);
-        store.operate(
+        operate(
             new Command.EnactPlan(
                 plan,
                 isAll ? new Command.Scope.All() : new Command.Scope.Named(some(HOSTS)),
@@ -154,9 +166,9 @@ final class Run implements Scenario.Play<Situation> {
     enactor.run();
     written.clear();
     // A write elsewhere changes the revision, so the enactor cannot rely on its last refusal.
-    store.operate(new Command.SetHistoryLimit(Store.ZONE, 3));
+    operate(new Command.SetHistoryLimit(ZONE, 3));
     enactor.run();
-    if (written.stream().anyMatch(store.wholePlans::awaits)) {
+    if (written.stream().anyMatch(judges.wholePlans::awaits)) {
       throw new BreachException(
           "rest", "An enactor of release 0.4.0 sends refused plans again: %s".formatted(written));
     }
@@ -176,7 +188,7 @@ final class Run implements Scenario.Play<Situation> {
       first.put(owner, RecordSets.of(hasAddress ? address(ttl()) : text(ttl())));
     }
     DomainName cut = DomainName.of("sub-" + top);
-    first.put(cut, RecordSets.of(Store.NAME_SERVER));
+    first.put(cut, RecordSets.of(NAME_SERVER));
     first.put(DomainName.of("ns." + cut), RecordSets.of(address(TTL_SECONDS)));
     Map<DomainName, RecordSets> second = new TreeMap<>();
     some(first.keySet().stream().filter(it -> !it.isWildcard()).toList())
@@ -185,8 +197,8 @@ final class Run implements Scenario.Play<Situation> {
                 DomainName.of("_acme-challenge." + owner), RecordSets.of(text(TTL_SECONDS))));
     Map<DomainName, RecordSets> both = new TreeMap<>(first);
     both.putAll(second);
-    store.newNames.begin(
-        store.read().zones(), both, below(top, NESTED + " other other.a other.x.a"));
+    judges.newNames.begin(
+        store.state().zones(), both, below(top, NESTED + " other other.a other.x.a"));
 
     List<Long> generations = List.of(open(false), open(false));
     int ofFirst = random.below(2);
@@ -206,10 +218,10 @@ final class Run implements Scenario.Play<Situation> {
     List.copyOf(frozen).forEach(this::toggleFreeze);
     setGuard(false);
     setStages(false);
-    store.operate(new Command.ForgetTarget("provider"));
-    store.read().plans().sealedNewestFirst().stream()
+    operate(new Command.ForgetTarget("provider"));
+    store.state().plans().sealedNewestFirst().stream()
         .filter(plan -> plan.is(Atomicity.IMPORT))
-        .forEach(plan -> store.operate(new Command.AbandonPlan(plan.generation())));
+        .forEach(plan -> operate(new Command.AbandonPlan(plan.generation())));
     for (boolean isEarlier : List.of(true, false)) {
       Runnable enactor = enactor(isEarlier, false, WHOLE_SLICE, _ -> {}, () -> {});
       for (int pass = 0; waitingPlan(isEarlier).isPresent(); pass++) {
@@ -227,11 +239,11 @@ final class Run implements Scenario.Play<Situation> {
   /// A plan that is the newest at one of its names, and is not live there.
   private Optional<Long> waitingPlan(boolean ignoresAtomic) {
     Set<DomainName> seen = new HashSet<>();
-    for (Plan.Sealed plan : store.read().plans().sealedNewestFirst()) {
+    for (Plan.Sealed plan : store.state().plans().sealedNewestFirst()) {
       for (DomainName owner : plan.contents().endpoints().keySet()) {
         if (seen.add(owner)
-            && store.read().zones().at(owner).generation() < plan.generation()
-            && !(ignoresAtomic && store.wholePlans.awaits(plan.generation()))) {
+            && store.state().zones().at(owner).generation() < plan.generation()
+            && !(ignoresAtomic && judges.wholePlans.awaits(plan.generation()))) {
           return Optional.of(plan.generation());
         }
       }
@@ -258,7 +270,7 @@ final class Run implements Scenario.Play<Situation> {
       Runnable interference) {
     EnactorPass pass =
         new EnactorPass(
-            new EnactorView(new SimulatedPlans(store, Duration.ofHours(1)), isEarlier, onWrite),
+            new EnactorView(Agents.sealedPlans(calls("enactor")), isEarlier, onWrite),
             EnactorOptions.DEFAULT.withAtomic(isAtomic).withSliceSize(sliceSize),
             _ -> {
               if (random.happens(0.1)) {
@@ -267,19 +279,29 @@ final class Run implements Scenario.Play<Situation> {
             });
     return () -> {
       if (isEarlier) {
-        store.count(Situation.EARLIER_ENACTOR);
+        context.count(Situation.EARLIER_ENACTOR);
       }
-      try {
-        var _ = pass.run(0);
-      } catch (InterruptedException impossible) {
-        throw new IllegalStateException("nobody interrupts an enactor here", impossible);
-      }
+      Work passFromStart =
+          () -> {
+            var _ = pass.run(0);
+          };
+      passFromStart.perform();
     };
   }
 
+  /// Each command takes a second.
+  private StoreCalls calls(String caller) {
+    return store.calls(caller, () -> context.timeline().idle(Duration.ofSeconds(1)), _ -> {});
+  }
+
+  /// Sends a command of an operator, which may be refused.
+  private Outcome operate(Command command) {
+    return calls("operator").call(command, "").outcome();
+  }
+
   private long open(boolean isAtomic) {
-    store.operate(new Command.OpenPlan(Optional.of(PlanOrigin.OTHER.atomicIf(isAtomic))));
-    return store.read().lastGeneration();
+    operate(new Command.OpenPlan(Optional.of(PlanOrigin.OTHER.atomicIf(isAtomic))));
+    return store.state().lastGeneration();
   }
 
   private void seal(long generation, Map<DomainName, RecordSets> contents, boolean forImport) {
@@ -288,14 +310,14 @@ final class Run implements Scenario.Play<Situation> {
             .map(it -> new Command.Desired(it.getKey(), it.getValue()))
             .toList();
     var staged =
-        (Outcome.RecordSetsStaged) store.operate(new Command.StageRecordSets(generation, 0, names));
-    store.operate(
+        (Outcome.RecordSetsStaged) operate(new Command.StageRecordSets(generation, 0, names));
+    operate(
         new Command.SealPlan(
             generation, staged.digest(), names.size(), names.size(), Optional.empty(), forImport));
   }
 
   private void put(DomainName owner) {
-    store.operate(
+    operate(
         new Command.PutRecordSets(
             List.of(new Command.Put(owner, address(TTL_SECONDS))), List.of(), List.of()));
   }
@@ -303,10 +325,10 @@ final class Run implements Scenario.Play<Situation> {
   private void toggleFreeze(DomainName owner) {
     Command.Held held = new Command.Held.Endpoints(List.of(owner));
     if (frozen.remove(owner)) {
-      store.operate(new Command.Unfreeze(held));
+      operate(new Command.Unfreeze(held));
     } else {
       frozen.add(owner);
-      store.operate(new Command.Freeze(held));
+      operate(new Command.Freeze(held));
     }
   }
 
@@ -321,14 +343,13 @@ final class Run implements Scenario.Play<Situation> {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    store.operate(
-        new Command.SetGuards(Store.ZONE, Optional.empty(), isOn ? guards : GuardSettings.NONE));
+    operate(new Command.SetGuards(ZONE, Optional.empty(), isOn ? guards : GuardSettings.NONE));
   }
 
   private void setStages(boolean isOn) {
     RollOutPolicy policy =
         new RollOutPolicy(List.of(40, 100), Duration.ofMinutes(5), Gate.APPROVAL);
-    store.operate(new Command.SetRollOutPolicy(Store.ZONE, Optional.of(policy).filter(_ -> isOn)));
+    operate(new Command.SetRollOutPolicy(ZONE, Optional.of(policy).filter(_ -> isOn)));
   }
 
   private int ttl() {

@@ -12,6 +12,7 @@ public enum Situation implements Counted {
   WAIT_FOR_PARENT("waits of a new name for its parent"),
   WAIT_FOR_HELD_NAME("waits of a new name for a held name beside or below it"),
   EARLIER_ENACTOR("passes of an enactor of release 0.4.0"),
+  FOLLOWERS_COMPARED("commands after which the followers were compared with new ones"),
   SNAPSHOT_COPY("commands that a copy from a snapshot has applied too");
 
   private final String words;

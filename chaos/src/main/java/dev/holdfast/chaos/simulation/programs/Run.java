@@ -1,53 +1,49 @@
 package dev.holdfast.chaos.simulation.programs;
 
 import dev.holdfast.chaos.simulation.Scenario;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
-import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
-import dev.holdfast.protocol.Protocol;
+import dev.holdfast.chaos.simulation.single.RunContext;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.state.Step;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// The run of one seed: a few busy hours, with two quiet days after each.
 final class Run implements Scenario.Play<Situation> {
 
   private static final int HOURS = 5;
+  private static final int FOLLOWERS_EVERY = 31;
 
   /// The faulty script's addresses begin above all that the programs use.
   private static final int FIRST_WRONG_ADDRESS = 30_000;
 
   private final SeededRandom random;
   private final Programs programs;
-  private final Timeline timeline = new Timeline();
-  private final EventLog eventLog;
-  private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
-  private final SnapshotsAgree snapshots = new SnapshotsAgree();
-  private State state = State.EMPTY;
+  private final RunContext<Situation> context;
+  private final Timeline timeline;
+  private final Store store;
 
   Run(long seed, boolean isLogged) {
     this.random = new SeededRandom(seed);
     this.programs = new Programs(random.fork("programs"));
-    this.eventLog = new EventLog(timeline, isLogged);
+    this.context =
+        new RunContext<>(
+            new RunContext.Sampling<>(
+                Situation.SNAPSHOT_COPY, Situation.FOLLOWERS_COMPARED, FOLLOWERS_EVERY),
+            seed,
+            isLogged);
+    this.timeline = context.timeline();
+    this.store = context.newStore(State.EMPTY);
   }
 
   @Override
-  public Map<Situation, Long> counts() {
-    return counts;
-  }
-
-  @Override
-  public List<EventLog.Line> eventLog() {
-    return eventLog.lines();
+  public RunContext<Situation> context() {
+    return context;
   }
 
   @Override
@@ -56,17 +52,14 @@ final class Run implements Scenario.Play<Situation> {
     for (int hour = 0; hour < HOURS; hour++) {
       createMissingNames();
       boolean isCalm = random.happens(0.4);
-      List<List<Update>> jobs = new ArrayList<>(programs.jobsOfAnHour(state.zones()));
+      List<List<Update>> jobs = new ArrayList<>(programs.jobsOfAnHour(store.state().zones()));
       if (!isCalm) {
         jobs.addAll(
             random
                 .pick(List.of(FaultyScript.values()))
-                .jobs(state.zones(), Layout.a(FIRST_WRONG_ADDRESS + hour)));
+                .jobs(store.state().zones(), Layout.a(FIRST_WRONG_ADDRESS + hour)));
       }
-      work(
-          jobs,
-          new HourJudge(
-              state, programs.lastingNames(), isCalm, it -> counts.merge(it, 1L, Long::sum)));
+      work(jobs, new HourJudge(store.state(), programs.lastingNames(), isCalm, context::count));
       timeline.idle(Duration.ofDays(2));
     }
   }
@@ -74,7 +67,7 @@ final class Run implements Scenario.Play<Situation> {
   private void createMissingNames() {
     List<Command.Put> puts =
         Stream.concat(Layout.SERVERS.stream(), Layout.OF_TERRAFORM.stream())
-            .filter(owner -> state.zones().contents(owner).isEmpty())
+            .filter(owner -> store.state().zones().contents(owner).isEmpty())
             .flatMap(
                 owner -> Layout.firstRecords(owner).stream().map(it -> new Command.Put(owner, it)))
             .toList();
@@ -93,7 +86,7 @@ final class Run implements Scenario.Play<Situation> {
     while (isBusy) {
       isBusy = timeline.step();
     }
-    judge.end(state);
+    judge.end(store.state());
   }
 
   private void schedule(List<Update> job, int delaySeconds, int gapSeconds, HourJudge judge) {
@@ -105,21 +98,23 @@ final class Run implements Scenario.Play<Situation> {
         "update",
         () -> {
           Update update = job.getFirst();
-          List<Refusal> refusals = apply(update.command(state));
-          eventLog.log(
-              update.purpose().name(),
-              () ->
-                  "puts %s, deletes %s, refusals %s"
-                      .formatted(update.puts(), update.deletions(), refusals));
+          List<Refusal> refusals = apply(update.command(store.state()));
+          context
+              .eventLog()
+              .log(
+                  update.purpose().name(),
+                  () ->
+                      "puts %s, deletes %s, refusals %s"
+                          .formatted(update.puts(), update.deletions(), refusals));
           if (refusals.isEmpty()) {
-            judge.accepted(update, state);
+            judge.accepted(update, store.state());
             schedule(
                 job.subList(1, job.size()),
                 gapSeconds + random.below(gapSeconds),
                 gapSeconds,
                 judge);
           } else {
-            judge.refused(update, state, refusals);
+            judge.refused(update, store.state(), refusals);
           }
         });
   }
@@ -132,12 +127,6 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private List<Refusal> apply(Command command) {
-    Request request = Request.of("caller", command);
-    Step step = Protocol.apply(state, request, timeline.now());
-    if (snapshots.judge(state, request, timeline.now(), step)) {
-      counts.merge(Situation.SNAPSHOT_COPY, 1L, Long::sum);
-    }
-    state = step.state();
-    return step.reply().outcome().refusals();
+    return store.apply("caller", command).outcome().refusals();
   }
 }

@@ -17,6 +17,7 @@ public enum Situation implements Counted {
   ROUTINE_WITHOUT_BUDGET(
       "challenges, leases, returns and new services while the budget was used up"),
   OVERDRAWN("updates after which the budget was overdrawn"),
+  FOLLOWERS_COMPARED("commands after which the followers were compared with new ones"),
   SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),
   CALM_HOUR("hours without a faulty script"),
 

@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.protections;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
@@ -40,6 +41,7 @@ final class Checks implements PoolHealth {
   private final Reporter planner;
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final Runnable beforeWrite;
   private final Map<Probe, Result> results = new LinkedHashMap<>();
   private SortedTable<DomainName, List<Checked>> asked = SortedTable.empty();
@@ -48,10 +50,11 @@ final class Checks implements PoolHealth {
   private boolean isStarting;
   private boolean hasJustWoken;
 
-  Checks(Reporter planner, World world, Store store, Runnable beforeWrite) {
+  Checks(Reporter planner, World world, Store store, Judges judges, Runnable beforeWrite) {
     this.planner = planner;
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.beforeWrite = beforeWrite;
   }
 
@@ -110,7 +113,7 @@ final class Checks implements PoolHealth {
   }
 
   private void run(Probe probe) {
-    BackendResult finding = world.seenBy(planner.caller(), probe, store.view());
+    BackendResult finding = world.seenBy(planner.caller(), probe, judges.view());
     Result last = results.get(probe);
     boolean stands =
         last != null && !last.isTentative && last.finding.equals(finding) && counts(probe);
@@ -140,15 +143,15 @@ final class Checks implements PoolHealth {
         || !removed.isEmpty()
         || !results.isEmpty() && !world.now().isBefore(renewAt)) {
       beforeWrite.run();
-      send(store, new Reports.Part(planner, changed, removed));
+      send(judges, new Reports.Part(planner, changed, removed));
       renewAt = world.now().plus(RENEWAL);
     }
   }
 
-  static void send(Store store, Reports.Part part) {
+  static void send(Judges judges, Reports.Part part) {
     List<Backend> backends = new ArrayList<>();
     part.results().forEach((probe, result) -> backends.add(backend(probe, result)));
-    store.report(
+    judges.report(
         new Command.ReportBackends(
             part.planner().key(),
             backends,

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.chaos.simulation.actor.SubmitterProgram;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
@@ -43,12 +44,14 @@ final class Commands {
 
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final SeededRandom random;
 
   /// @param random divides plans into chunks
-  Commands(World world, Store store, SeededRandom random) {
+  Commands(World world, Store store, Judges judges, SeededRandom random) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.random = random;
   }
 
@@ -181,7 +184,7 @@ final class Commands {
     if (!desired.isEmpty()
         && send(new Command.OpenPlan(Optional.of(origin)))
             instanceof Outcome.PlanOpened(long generation)) {
-      store.opened(generation, files, true, false);
+      judges.opened(generation, files, true, false);
       SubmitterProgram.submit(store.calls(CALLER, () -> {}, _ -> {}), generation, desired, random);
     }
   }

@@ -4,6 +4,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxEndpointsChanged;
@@ -40,7 +41,8 @@ final class Operator {
 
   private final World world;
   private final Store store;
-  private final Agents agents;
+  private final Judges judges;
+  private final Fleet agents;
   private final Commands commands;
   private final SeededRandom random;
   private final EventLog eventLog;
@@ -50,11 +52,18 @@ final class Operator {
   /// Most actions concern these names, so that they meet.
   private final List<DomainName> favourites;
 
-  Operator(World world, Store store, Agents agents, SeededRandom random, EventLog eventLog) {
+  Operator(
+      World world,
+      Store store,
+      Judges judges,
+      Fleet agents,
+      SeededRandom random,
+      EventLog eventLog) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.agents = agents;
-    this.commands = new Commands(world, store, random);
+    this.commands = new Commands(world, store, judges, random);
     this.random = random;
     this.eventLog = eventLog;
     this.favourites = Stream.generate(() -> random.pick(Catalogue.EDITABLE)).limit(4).toList();
@@ -189,7 +198,7 @@ final class Operator {
             .toList();
     List<Runnable> others = List.copyOf(actions);
     actions.clear();
-    actions.addAll(new Responder(store, commands, random, owners).actions());
+    actions.addAll(new Responder(judges, commands, random, owners).actions());
     actions.addAll(
         Collections.nCopies(random.pick(List.of(1, 3, 8)), () -> random.pick(others).run()));
     actions.addAll(Collections.nCopies(5, () -> commitAlike(owners)));
@@ -238,14 +247,14 @@ final class Operator {
     if (agents.areIdle()) {
       eventLog.log(Commands.CALLER, () -> "restores a backup");
       world.count(Situation.RESTORED);
-      store.restore();
+      judges.restore();
     }
   }
 
   /// A faulty plan leaves the names that may fail closed with only a text.
   private void submitWithoutAddresses() {
     PlanFiles faulty = new PlanFiles(new TreeMap<>());
-    for (View.Name name : store.view().names().values()) {
+    for (View.Name name : judges.view().names().values()) {
       if (name.wanted().get(RecordType.A) instanceof Stated.Pooled record
           && record.policy() == Stated.Policy.FAIL_CLOSED
           && !Catalogue.ZONES.contains(name.owner())) {
@@ -439,7 +448,7 @@ final class Operator {
 
   private void editManually() {
     DomainName owner = someName();
-    View.Name name = store.view().at(owner);
+    View.Name name = judges.view().at(owner);
     if (name.addresses().isEmpty() && !name.pooled().containsKey(RecordType.A)) {
       return;
     }
@@ -456,7 +465,7 @@ final class Operator {
   }
 
   private void rollBack() {
-    List<Long> plans = store.enacted();
+    List<Long> plans = judges.enacted();
     Command.Selection selection =
         plans.isEmpty() || random.happens(0.3)
             ? new Command.Selection.Endpoints(List.of(someName()))

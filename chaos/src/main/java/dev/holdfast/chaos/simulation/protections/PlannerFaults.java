@@ -12,11 +12,11 @@ import java.util.Set;
 /// their reports stop and expire at different times.
 final class PlannerFaults {
   private final World world;
-  private final Agents agents;
+  private final Fleet agents;
   private final SeededRandom random;
   private final EventLog eventLog;
 
-  PlannerFaults(World world, Agents agents, SeededRandom random, EventLog eventLog) {
+  PlannerFaults(World world, Fleet agents, SeededRandom random, EventLog eventLog) {
     this.world = world;
     this.agents = agents;
     this.random = random;
@@ -25,7 +25,7 @@ final class PlannerFaults {
 
   /// Begins or ends one fault.
   void disturb() {
-    Agents.PlannerProcess planner = agents.planner(agents.somePlanner());
+    Fleet.PlannerProcess planner = agents.planner(agents.somePlanner());
     if (planner.isBusy()) {
       return;
     }
@@ -50,7 +50,7 @@ final class PlannerFaults {
 
   /// Grants or revokes one role of one planner.
   void changeRole() {
-    Agents.PlannerProcess planner = agents.planner(agents.somePlanner());
+    Fleet.PlannerProcess planner = agents.planner(agents.somePlanner());
     if (!planner.isBusy()) {
       world.count(Situation.ROLE_CHANGED);
       planner.toggleRole(
@@ -58,7 +58,7 @@ final class PlannerFaults {
     }
   }
 
-  private void changeSight(Agents.PlannerProcess planner) {
+  private void changeSight(Fleet.PlannerProcess planner) {
     Set<String> unreachable = world.unreachable(planner.caller());
     if (unreachable.isEmpty()) {
       int sites = random.pick(List.of(1, Catalogue.SITES));
@@ -75,7 +75,7 @@ final class PlannerFaults {
     }
   }
 
-  private void note(Agents.PlannerProcess planner, Situation situation, String words) {
+  private void note(Fleet.PlannerProcess planner, Situation situation, String words) {
     world.count(situation);
     eventLog.log(planner.caller(), () -> words);
   }

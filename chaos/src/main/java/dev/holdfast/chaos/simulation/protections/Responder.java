@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 
 /// The operator on call, and the jobs that keep running during an incident.
 final class Responder {
-  private final Store store;
+  private final Judges judges;
   private final Commands commands;
   private final SeededRandom random;
   private final List<DomainName> names;
 
   /// @param names those that the wrong commits change
-  Responder(Store store, Commands commands, SeededRandom random, List<DomainName> names) {
-    this.store = store;
+  Responder(Judges judges, Commands commands, SeededRandom random, List<DomainName> names) {
+    this.judges = judges;
     this.commands = commands;
     this.random = random;
     this.names = names;
@@ -44,7 +44,7 @@ final class Responder {
   /// nothing.
   private Optional<Chronicle.Sealed> somePlan() {
     List<Chronicle.Sealed> plans =
-        store.chronicle().plans().values().stream()
+        judges.chronicle().plans().values().stream()
             .filter(it -> it.plan().atOpening().serves(Catalogue.WILDCARD))
             .toList()
             .reversed();
@@ -66,7 +66,7 @@ final class Responder {
 
   private void repeatAnswer() {
     DomainName owner = random.pick(random.happens(0.7) ? names : Catalogue.FIRST);
-    Set<String> answer = store.view().at(owner).answer(RecordType.A, Stated.Client.ELSEWHERE);
+    Set<String> answer = judges.view().at(owner).answer(RecordType.A, Stated.Client.ELSEWHERE);
     if (!answer.isEmpty()) {
       commands.put(
           owner,

@@ -1,13 +1,13 @@
 package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.chaos.simulation.Scenario;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.chaos.simulation.single.RunContext;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// The run of one seed: random actions with a few rests, and then the check of progress.
@@ -20,10 +20,10 @@ final class Run implements Scenario.Play<Situation> {
   private static final double LATE_WRITES = 0.1;
 
   private final SeededRandom random;
-  private final EventLog eventLog;
   private final World world;
   private final Store store;
-  private final Agents agents;
+  private final Judges judges;
+  private final Fleet agents;
   private final Operator operator;
 
   /// In a random mix, a put seldom meets a name whose edit waits or is being rolled out.
@@ -42,15 +42,14 @@ final class Run implements Scenario.Play<Situation> {
 
   /// @param isLogged whether to keep a log of events
   Run(long seed, boolean isLogged) {
-    Timeline timeline = new Timeline();
     this.random = new SeededRandom(seed);
     this.undoes = seed % Protections.UNDO_EVERY == 0;
     this.hasOneEdit = !undoes && seed % 7 == 0;
     this.retiresNames = !undoes && !hasOneEdit && seed % 3 == 0;
     this.disturbsPlanners = !undoes && !hasOneEdit && seed % 3 == 2;
-    this.eventLog = new EventLog(timeline, isLogged);
-    this.world = new World(timeline);
-    this.store = new Store(world, eventLog);
+    this.world = new World(seed, isLogged);
+    this.store = world.newStore(State.EMPTY);
+    this.judges = Judges.of(world, store);
     SeededRandom ofAgents = random.fork("agents");
     int planners =
         1
@@ -58,18 +57,14 @@ final class Run implements Scenario.Play<Situation> {
                 ? ofAgents.below(3)
                 : ofAgents.pick(List.of(0, 0, 1)));
     int sliceSize = ofAgents.pick(List.of(3, 1000, 1000));
-    this.agents = new Agents(world, store, planners, sliceSize, ofAgents, this::beforeWrite);
-    this.operator = new Operator(world, store, agents, random.fork("operator"), eventLog);
+    this.agents = new Fleet(world, store, judges, planners, sliceSize, ofAgents, this::beforeWrite);
+    this.operator =
+        new Operator(world, store, judges, agents, random.fork("operator"), world.eventLog());
   }
 
   @Override
-  public Map<Situation, Long> counts() {
-    return world.counts();
-  }
-
-  @Override
-  public List<EventLog.Line> eventLog() {
-    return eventLog.lines();
+  public RunContext<Situation> context() {
+    return world;
   }
 
   Store store() {
@@ -86,7 +81,7 @@ final class Run implements Scenario.Play<Situation> {
       operator.addPair();
     }
     agents.rest();
-    store.enacted().clear();
+    judges.enacted().clear();
     // The guards on removals keep names from failing closed, and the budget leaves little to undo.
     if (!(disturbsPlanners || undoes) || random.happens(undoes ? 0.3 : 0.5)) {
       operator.protectZones();
@@ -112,7 +107,7 @@ final class Run implements Scenario.Play<Situation> {
       isDisturbed = false;
       agents.rest();
       if (random.happens(0.2)) {
-        store.drainWithPreview(operator.someDrain());
+        agents.drainWithPreview(operator.someDrain());
       }
     }
     if (retiresNames) {
@@ -134,7 +129,7 @@ final class Run implements Scenario.Play<Situation> {
     world.pass(Commands.RETIREMENT_DELAY);
     agents.rest();
     for (DomainName owner : Catalogue.PAIR) {
-      if (!store.view().at(owner).wanted().isEmpty()) {
+      if (!judges.view().at(owner).wanted().isEmpty()) {
         throw Property.PROGRESS.broken("a name that has left the files is not retired", owner);
       }
     }
@@ -146,7 +141,7 @@ final class Run implements Scenario.Play<Situation> {
   private void judgeRevert() {
     Optional<DomainName> unused =
         Catalogue.BELOW_WILDCARD.stream()
-            .filter(owner -> store.view().at(owner).wanted().isEmpty())
+            .filter(owner -> judges.view().at(owner).wanted().isEmpty())
             .findFirst();
     if (unused.isEmpty()) {
       return;
@@ -160,8 +155,8 @@ final class Run implements Scenario.Play<Situation> {
     operator.revertName(owner);
     agents.rest();
     if (!isEdited
-        && !store.view().at(Catalogue.WILDCARD).addresses().isEmpty()
-        && !store.view().at(owner).wanted().isEmpty()) {
+        && !judges.view().at(Catalogue.WILDCARD).addresses().isEmpty()
+        && !judges.view().at(owner).wanted().isEmpty()) {
       throw Property.PROGRESS.broken("a revert does not take a new name back", owner);
     }
   }
@@ -202,10 +197,10 @@ final class Run implements Scenario.Play<Situation> {
   private void judgeProgress() {
     if (undoes) {
       deliverNewestFiles(false);
-      store.holds().judgeArrival(store.view(), operator.files());
+      judges.holds().judgeArrival(judges.view(), operator.files());
     }
     deliverNewestFiles(true);
-    for (View.Name name : store.view().names().values()) {
+    for (View.Name name : judges.view().names().values()) {
       if (!operator.files().differences(name).isEmpty()) {
         throw Property.PROGRESS.broken(
             "the newest files do not arrive", name, operator.files().entries().get(name.owner()));

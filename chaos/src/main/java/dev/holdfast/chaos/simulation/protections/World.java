@@ -4,8 +4,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
-import dev.holdfast.chaos.simulation.engine.Counter;
-import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.chaos.simulation.single.RunContext;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
@@ -15,12 +14,10 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +30,7 @@ import java.util.TreeSet;
 
 /// What is true outside the store: the time, the backends, what planners have found at them, and
 /// the orders of the operator that the store has accepted.
-final class World implements Counter<Situation> {
+final class World extends RunContext<Situation> {
 
   /// The constants are in the order of their strength.
   enum Drained {
@@ -44,7 +41,8 @@ final class World implements Counter<Situation> {
 
   private record Order<C>(C command, Instant until) {}
 
-  private final Timeline timeline;
+  private static final int FOLLOWERS_EVERY = 11;
+
   private final SortedSet<String> dead = new TreeSet<>();
   private final Map<String, Set<String>> unreachable = new HashMap<>();
   private final Reports reports;
@@ -56,32 +54,17 @@ final class World implements Counter<Situation> {
   private final Map<DomainName, GuardSettings> guards = new HashMap<>();
   private final Map<DomainName, List<Integer>> stages = new HashMap<>();
 
-  private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
   private int cdnSite = 3;
   private boolean hasAccessControl;
 
-  World(Timeline timeline) {
-    this.timeline = timeline;
-    this.reports = new Reports(timeline);
+  World(long seed, boolean isLogged) {
+    super(
+        new RunContext.Sampling<>(
+            Situation.SNAPSHOT_COPY, Situation.FOLLOWERS_COMPARED, FOLLOWERS_EVERY),
+        seed,
+        isLogged);
+    this.reports = new Reports(timeline());
     this.ballots = new Ballots(reports);
-  }
-
-  Instant now() {
-    return timeline.now();
-  }
-
-  void pass(Duration time) {
-    timeline.after(time.toMillis() * 1000, "time passes", () -> {});
-    timeline.step();
-  }
-
-  @Override
-  public void count(Situation situation) {
-    counts.merge(situation, 1L, Long::sum);
-  }
-
-  Map<Situation, Long> counts() {
-    return counts;
   }
 
   /// The addresses and names whose servers are down. The caller may change the set.

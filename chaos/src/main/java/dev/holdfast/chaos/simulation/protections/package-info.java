@@ -3,7 +3,7 @@
 /// the state and no Raft, so a run takes milliseconds. The state machine, the choice of names to
 /// refresh, the planner, the enactor's pass, the previews and the drift are production code.
 ///
-/// In a [Run], the [Operator] and the [Agents] act on the [Store] in a random order. The judges
+/// In a [Run], the [Operator] and the [Fleet] act on the store in a random order. The [Judges]
 /// check these properties:
 ///
 /// | property | judges |

@@ -2,7 +2,10 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,8 +24,9 @@ final class BranchRun {
   private final SeededRandom random;
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final BranchJudge judge;
-  private final Agents agents;
+  private final Fleet agents;
   private final Operator operator;
   private final Repository repository;
 
@@ -40,10 +44,11 @@ final class BranchRun {
   BranchRun(World world, SeededRandom random) {
     this.random = random;
     this.world = world;
-    this.store = Store.withBranches(world);
-    this.judge = store.branches().orElseThrow();
-    this.agents = new Agents(world, store, 1000, random.fork("agents"));
-    this.operator = new Operator(world, store);
+    this.store = world.newStore(State.begunIn(Formats.NEWEST));
+    this.judges = Judges.withBranches(world, store);
+    this.judge = judges.branches().orElseThrow();
+    this.agents = new Fleet(world, store, judges, 1000, random.fork("agents"));
+    this.operator = new Operator(world, store, judges);
     Team.Order order =
         random.pick(
             List.of(
@@ -231,7 +236,7 @@ final class BranchRun {
 
   private void mayStep(Machine machine) {
     if (random.happens(0.7)) {
-      new Agents.Agent(machine.caller(), machine::work).stepAtRandom(random);
+      new Fleet.Agent(machine.caller(), machine::work).stepAtRandom(random);
     }
   }
 
@@ -268,13 +273,13 @@ final class BranchRun {
       createLab();
     }
     agents.job(files, random.happens(strictShare)).step();
-    judge.delivered(files, store.zonesOf(files));
+    judge.delivered(files, judges.zonesOf(files));
   }
 
   /// The job submits the file of one zone.
   private void repeatJobWithoutSource() {
     Snapshot files = recent();
-    DomainName zone = random.pick(store.zonesOf(files));
+    DomainName zone = random.pick(judges.zonesOf(files));
     if (judge.isSuperseded(files, zone)) {
       if (!JobWithoutSource.refuses(store.state().at(world.now()), files, zone)) {
         throw Property.NO_WAY_BACK.broken(
@@ -306,7 +311,7 @@ final class BranchRun {
       createLab();
     }
     agents.rest();
-    for (DomainName zone : store.zonesOf(tip)) {
+    for (DomainName zone : judges.zonesOf(tip)) {
       List<DomainName> differences = tip.differences(store.state(), zone);
       if (!differences.isEmpty()) {
         throw Property.PROGRESS.broken("the newest files do not arrive", tip, differences);

@@ -2,6 +2,8 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.Coroutine;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.chaos.simulation.single.Work;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.State;
@@ -13,11 +15,6 @@ import java.util.function.Consumer;
 /// reply.
 final class Caller implements StoreCalls {
 
-  /// A step of the process.
-  interface Work {
-    void run() throws InterruptedException;
-  }
-
   private static final class ReplyLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -25,24 +22,24 @@ final class Caller implements StoreCalls {
   final String name;
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final Consumer<Command> afterWrite;
   private Optional<Coroutine> unfinished = Optional.empty();
   private int callsUntilPause;
   private boolean countsReads;
   private int writesUntilLoss;
 
-  /// The files that the process works from.
-  private Optional<Snapshot> files = Optional.empty();
-
-  Caller(String name, World world, Store store, Consumer<Command> afterWrite) {
+  Caller(String name, World world, Store store, Judges judges, Consumer<Command> afterWrite) {
     this.name = name;
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.afterWrite = afterWrite;
+    judges.worksFrom(name, Optional.empty());
   }
 
   void workFrom(Snapshot read) {
-    files = Optional.of(read);
+    judges.worksFrom(name, Optional.of(read));
   }
 
   boolean isPaused() {
@@ -58,12 +55,10 @@ final class Caller implements StoreCalls {
 
   private void run(Work work) {
     try {
-      work.run();
+      work.perform();
     } catch (ReplyLostException _) {
       world.count(Situation.REPLY_LOST);
       world.eventLog().log(name, () -> "gets no reply");
-    } catch (InterruptedException impossible) {
-      throw new IllegalStateException("nobody interrupts an agent here", impossible);
     }
   }
 
@@ -121,7 +116,7 @@ final class Caller implements StoreCalls {
   @Override
   public Reply call(Command command, String reason) {
     mayPause();
-    Reply reply = store.apply(name, files, command);
+    Reply reply = store.apply(name, command);
     afterWrite.accept(command);
     if (--writesUntilLoss == 0) {
       throw new ReplyLostException();

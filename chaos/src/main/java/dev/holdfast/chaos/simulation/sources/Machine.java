@@ -3,9 +3,10 @@ package dev.holdfast.chaos.simulation.sources;
 import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
-import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Agents;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.chaos.simulation.single.Work;
 import dev.holdfast.protocol.state.Command;
 import java.util.List;
 
@@ -26,10 +27,11 @@ final class Machine {
   private final Setup setup;
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final SeededRandom random;
   private final FilesHistory history;
   private Caller caller;
-  private Caller.Work planning;
+  private Work planning;
   private int position;
 
   /// The local branch that is checked out; empty if there is none.
@@ -49,12 +51,14 @@ final class Machine {
       Setup setup,
       World world,
       Store store,
+      Judges judges,
       SeededRandom random) {
     this.repository = repository;
     this.setup = setup;
     this.branch = usualBranch();
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.random = random;
     this.history = repository.newClone(() -> branch);
     this.isOfEarlierRelease = isOfEarlierRelease;
@@ -68,18 +72,23 @@ final class Machine {
   private void start(String name) {
     if (setup == Setup.STRICT) {
       world.eventLog().log(name, () -> "starts with --branch main");
-      store.branches().orElseThrow().startedStrictly(name);
+      judges.branches().orElseThrow().startedStrictly(name);
     }
     caller =
         new Caller(
-            name, world, store, command -> hasOpenedPlan |= command instanceof Command.OpenPlan);
-    store.readings().started(name);
+            name,
+            world,
+            store,
+            judges,
+            command -> hasOpenedPlan |= command instanceof Command.OpenPlan);
+    judges.readings().started(name);
     if (isOfEarlierRelease) {
       planning = new EarlierPlanner(caller, this::poll, random)::step;
       return;
     }
     Planner planner =
-        new Planner(
+        Agents.planner(
+            name,
             new Planner.Identity(
                 name,
                 "plans",
@@ -88,8 +97,8 @@ final class Machine {
             () -> poll().directory,
             history,
             new SimulatedHealth(name, caller, _ -> List.of()),
-            new SimulatedPlannerStore(name, random, EventLog.OFF, caller, () -> {}),
-            world::now);
+            caller,
+            random);
     planner.followHealth();
     planning =
         () -> {
@@ -101,7 +110,7 @@ final class Machine {
   private Snapshot poll() {
     if (!hasOpenedPlan) {
       caller.workFrom(files());
-      store.readings().read(caller.name, files());
+      judges.readings().read(caller.name, files());
     }
     return files();
   }

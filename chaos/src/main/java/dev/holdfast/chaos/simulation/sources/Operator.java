@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.agents.planner.FilesDigest;
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.state.Command;
@@ -32,14 +33,16 @@ final class Operator {
 
   private final World world;
   private final Store store;
+  private final Judges judges;
 
-  Operator(World world, Store store) {
+  Operator(World world, Store store, Judges judges) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
   }
 
   Outcome send(Command command) {
-    return store.apply("operator", Optional.empty(), command).outcome();
+    return store.apply("operator", command).outcome();
   }
 
   void createZones() {
@@ -135,7 +138,7 @@ final class Operator {
   /// Runs `holdfast source accept` for these files.
   void accept(Snapshot files) {
     for (DomainName zone : files.zones()) {
-      store
+      judges
           .stored(new Ledger.Part(files.repository, zone))
           .ifPresent(stored -> {
             Version version =
@@ -143,12 +146,13 @@ final class Operator {
                     FilesDigest.of(files.directory.contents()).ofZone(zone),
                     files.checkout,
                     !files.in(zone).equals(files.commit()));
-            store.order().acceptedByOperator(files.in(zone), zone);
+            judges.order().acceptedByOperator(files.in(zone), zone);
+            judges.worksFrom("operator", Optional.of(files));
             store.apply(
                 "operator",
-                Optional.of(files),
                 new Command.AcceptVersions(
                     stored.source(), List.of(new Command.ZoneVersion(zone, version))));
+            judges.worksFrom("operator", Optional.empty());
           });
     }
   }

@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
@@ -20,18 +21,25 @@ import java.util.stream.Stream;
 final class People {
   private final World world;
   private final Store store;
-  private final Agents agents;
+  private final Judges judges;
+  private final Fleet agents;
   private final Operator operator;
   private final List<Repository> repositories;
   private final SeededRandom random;
   private final List<Runnable> actions = new ArrayList<>();
 
   People(
-      World world, Store store, Agents agents, List<Repository> repositories, SeededRandom random) {
+      World world,
+      Store store,
+      Judges judges,
+      Fleet agents,
+      List<Repository> repositories,
+      SeededRandom random) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.agents = agents;
-    this.operator = new Operator(world, store);
+    this.operator = new Operator(world, store, judges);
     this.repositories = repositories;
     this.random = random;
     Stream.<Runnable>of(
@@ -117,7 +125,7 @@ final class People {
             ? repository.lastPosition()
             : (int) random.between(machine.position(), repository.lastPosition()));
     if (random.happens(0.7)) {
-      step(new Agents.Agent(machine.caller(), machine::work));
+      step(new Fleet.Agent(machine.caller(), machine::work));
     }
   }
 
@@ -125,7 +133,7 @@ final class People {
     step(random.pick(agents.all()));
   }
 
-  private void step(Agents.Agent agent) {
+  private void step(Fleet.Agent agent) {
     agent.stepAtRandom(random);
   }
 
@@ -182,7 +190,7 @@ final class People {
       case 0 -> operator.send(new Command.GiveBack(Layout.ALL));
       case 1 ->
           Optional.of(owner)
-              .filter(store.ledger()::isInAHead)
+              .filter(judges.ledger()::isInAHead)
               .filter(_ -> earlier.has(RecordType.A))
               .ifPresent(operator::delete);
       default -> {
@@ -205,9 +213,9 @@ final class People {
 
   private void backUpOrRestore() {
     if (random.happens(0.5)) {
-      store.backUp();
+      judges.backUp();
     } else {
-      store.restore();
+      judges.restore();
     }
   }
 
@@ -220,7 +228,7 @@ final class People {
     if (store.state().has(Feature.SOURCES) || random.happens(0.2)) {
       someMachine().ifPresent(Machine::upgrade);
     } else {
-      store.upgrade();
+      judges.upgrade();
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.format.Feature;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.DriftScan;
@@ -18,10 +19,12 @@ import java.util.Set;
 final class RestJudge {
   private final World world;
   private final Store store;
+  private final Judges judges;
 
-  RestJudge(World world, Store store) {
+  RestJudge(World world, Store store, Judges judges) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
   }
 
   void judge(List<Machine> machines) {
@@ -33,10 +36,10 @@ final class RestJudge {
         machines.stream()
             .filter(it -> !it.caller().isPaused() && !it.isOfEarlierRelease())
             .toList();
-    running.forEach(it -> store.readings().rested(it.caller().name));
-    if (store.branches().isPresent()) {
+    running.forEach(it -> judges.readings().rested(it.caller().name));
+    if (judges.branches().isPresent()) {
       running.forEach(
-          it -> store.branches().get().delivered(it.files(), store.zonesOf(it.files())));
+          it -> judges.branches().get().delivered(it.files(), judges.zonesOf(it.files())));
       return;
     }
     for (Repository repository : running.stream().map(it -> it.repository).distinct().toList()) {
@@ -50,7 +53,7 @@ final class RestJudge {
   }
 
   private void judge(Snapshot files, DomainName zone) {
-    Optional<Snapshot> head = store.ledger().head(new Ledger.Part(files.repository, zone));
+    Optional<Snapshot> head = judges.ledger().head(new Ledger.Part(files.repository, zone));
     boolean isHead = head.filter(it -> it.looksLike(files, zone)).isPresent();
     if (!isHead
         && !world.exempts(
@@ -78,7 +81,7 @@ final class RestJudge {
   private boolean isOutdated(Snapshot files) {
     return files.checkout.isOrdered()
         && files.team().layout().zones.stream()
-            .flatMap(zone -> store.ledger().head(new Ledger.Part(files.repository, zone)).stream())
+            .flatMap(zone -> judges.ledger().head(new Ledger.Part(files.repository, zone)).stream())
             .anyMatch(head -> !head.equals(files) && head.contains(files));
   }
 
@@ -86,14 +89,14 @@ final class RestJudge {
   boolean isPlainlyNewer(Snapshot files, Snapshot head, DomainName zone) {
     return files.checkout.isOrdered()
         && files.contains(head)
-        && store.ledger().known().stream()
+        && judges.ledger().known().stream()
             .noneMatch(it ->
                 it.files().team().equals(files.team())
                     && it.files().number >= files.number
                     && (it.zone().equals(zone)
                         || !it.files()
                             .equals(
-                                store
+                                judges
                                     .ledger()
                                     .head(new Ledger.Part(files.repository, it.zone()))
                                     .orElseThrow())));
@@ -133,7 +136,7 @@ final class RestJudge {
   void judgeRetirements(boolean isUpgrade) {
     for (DomainName owner : Layout.ALL) {
       if (!store.state().zones().contents(owner).isEmpty()
-          && !store.ledger().isInAHead(owner)
+          && !judges.ledger().isInAHead(owner)
           && !world.exempts(Situation.LEFT_BEFORE_UPGRADE, isUpgrade)) {
         throw Property.PROGRESS.broken(
             "a name that has left the files is not retired", owner, details(owner));

@@ -1,16 +1,17 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.chaos.simulation.Scenario;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.RunContext;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.rollout.GateAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// The run of one seed: random actions with a few rests, and then the check of progress. Its clones
 /// name no branch, as those of git-sync. With an odd seed, a [BranchRun] with a new store follows.
@@ -22,7 +23,8 @@ final class Run implements Scenario.Play<Situation> {
   private final SeededRandom random;
   private final World world;
   private final Store store;
-  private final Agents agents;
+  private final Judges judges;
+  private final Fleet agents;
   private final Operator operator;
   private final List<Repository> repositories = new ArrayList<>();
   private final boolean isUpgrade;
@@ -32,21 +34,18 @@ final class Run implements Scenario.Play<Situation> {
     this.random = new SeededRandom(seed);
     this.isUpgrade = seed % 5 == 0;
     this.hasBranchRun = seed % 2 != 0;
-    this.world = new World(isLogged);
-    this.store = new Store(world, isUpgrade ? Feature.SOURCES.format() - 1 : Formats.NEWEST);
+    this.world = new World(seed, isLogged);
+    this.store =
+        world.newStore(State.begunIn(isUpgrade ? Feature.SOURCES.format() - 1 : Formats.NEWEST));
+    this.judges = Judges.of(world, store);
     this.agents =
-        new Agents(world, store, random.pick(List.of(2, 1000, 1000)), random.fork("agents"));
-    this.operator = new Operator(world, store);
+        new Fleet(world, store, judges, random.pick(List.of(2, 1000, 1000)), random.fork("agents"));
+    this.operator = new Operator(world, store, judges);
   }
 
   @Override
-  public Map<Situation, Long> counts() {
-    return world.counts();
-  }
-
-  @Override
-  public List<EventLog.Line> eventLog() {
-    return world.eventLog().lines();
+  public RunContext<Situation> context() {
+    return world;
   }
 
   @Override
@@ -94,7 +93,7 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private void disturb() {
-    People people = new People(world, store, agents, repositories, random.fork("people"));
+    People people = new People(world, store, judges, agents, repositories, random.fork("people"));
     if (random.happens(0.15)) {
       people.useStages();
     }
@@ -116,7 +115,7 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private void judgeProgress() {
-    RestJudge judge = new RestJudge(world, store);
+    RestJudge judge = new RestJudge(world, store, judges);
     clearTheWay();
     for (Repository repository : repositories) {
       if (isUpgrade || needsOperator(repository.tip(), judge)) {
@@ -144,7 +143,7 @@ final class Run implements Scenario.Play<Situation> {
   private void clearTheWay() {
     world.eventLog().log("operator", () -> "clears the way for the newest files");
     agents.all().forEach(it -> it.caller().resume());
-    store.upgrade();
+    judges.upgrade();
     agents.machines.forEach(Machine::upgrade);
     repositories.stream()
         .skip(1)
@@ -159,7 +158,7 @@ final class Run implements Scenario.Play<Situation> {
   private boolean needsOperator(Snapshot tip, RestJudge judge) {
     return tip.team().layout().zones.stream()
         .anyMatch(zone ->
-            store
+            judges
                 .ledger()
                 .head(new Ledger.Part(tip.repository, zone))
                 .filter(

@@ -5,6 +5,7 @@ import dev.holdfast.chaos.simulation.engine.Counted;
 /// What a series of runs must contain, and all exemptions of the judges.
 public enum Situation implements Counted {
   COMMAND("commands"),
+  FOLLOWERS_COMPARED("commands after which the followers were compared with new ones"),
   SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),
   REST("states at rest"),
   COMMIT("commits"),

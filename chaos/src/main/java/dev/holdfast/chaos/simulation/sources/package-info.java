@@ -2,7 +2,7 @@
 /// planner, the submission of a source, the enactor's pass and the drift are production code.
 ///
 /// Each [Team] has a [Repository], and each [Machine] has a clone of it with a planner. In a [Run],
-/// [People] push, disturb the machines and give orders, while the [Agents] work on the [Store]. A
+/// [People] push, disturb the machines and give orders, while the [Fleet] works on the store. A
 /// [BranchRun] adds side branches, stray checkouts and half-written files.
 ///
 /// | property | judge |

@@ -94,7 +94,7 @@ public class RareExemptionsTest {
     run.agents.planner(0).pause();
     run.operator.put(name("n1"), RecordType.A, fixed(2));
     run.world.pass(Reports.MINUTE.multipliedBy(2));
-    run.store.refresh(() -> rollBack("n1"));
+    run.agents.refresh(() -> rollBack("n1"));
   }
 
   private void changedByOverride() {
@@ -401,7 +401,7 @@ public class RareExemptionsTest {
   }
 
   private long lastPlan() {
-    return run.store.chronicle().plans().lastKey();
+    return run.judges.chronicle().plans().lastKey();
   }
 
   private void rollBack(long plan) {

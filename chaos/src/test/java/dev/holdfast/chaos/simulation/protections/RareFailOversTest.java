@@ -85,7 +85,7 @@ public class RareFailOversTest {
     kill(run, site(1, 2));
 
     assertThat(run.addresses("n1")).hasSize(2).containsAll(site(2, 1));
-    assertThat(run.store.view().at(name("n1")).weights()).isEmpty();
+    assertThat(run.judges.view().at(name("n1")).weights()).isEmpty();
   }
 
   @Test
@@ -116,7 +116,7 @@ public class RareFailOversTest {
     run.agents.enableAccess();
     run.agents.planner(0).toggleRole(new Scope.OneZone(SHOP));
     run.agents.planner(0).toggleRole(Scope.STORE);
-    Agents.PlannerProcess paused = run.agents.planner(1);
+    Fleet.PlannerProcess paused = run.agents.planner(1);
     paused.pause();
     paused.toggleRole(Scope.STORE);
     paused.toggleRole(new Scope.OneZone(Catalogue.BRAND));
@@ -139,7 +139,7 @@ public class RareFailOversTest {
     kill(run, site(1, 1));
     run.agents.planner(0).pause();
 
-    Checks.send(run.store, new Reports.Part(planner, Map.of(probe, success), List.of()));
+    Checks.send(run.judges, new Reports.Part(planner, Map.of(probe, success), List.of()));
     run.agents.round();
 
     assertThat(run.addresses("n1")).doesNotContain("127.9.1.1");
@@ -195,7 +195,7 @@ public class RareFailOversTest {
 
     run.operator.allowFailingClosed(List.of(name("a.w")));
     run.agents.rest();
-    assertThat(run.store.view().source(name("a.w")).addresses()).isEmpty();
+    assertThat(run.judges.view().source(name("a.w")).addresses()).isEmpty();
   }
 
   @Test

@@ -149,11 +149,11 @@ public class RareOrdersTest {
     run.agents.plan(0, true);
     run.operator.put(name("front"), RecordType.A, fixed(3));
     run.agents.rest();
-    assertThat(run.store.view().at(name("front")).wanted()).containsOnlyKeys(RecordType.A);
+    assertThat(run.judges.view().at(name("front")).wanted()).containsOnlyKeys(RecordType.A);
 
     run.operator.advanceRollOuts();
     run.agents.rest();
-    assertThat(run.store.view().at(name("front")).wanted())
+    assertThat(run.judges.view().at(name("front")).wanted())
         .containsEntry(RecordType.A, fixed(3))
         .containsKey(RecordType.AAAA);
   }
@@ -240,7 +240,7 @@ public class RareOrdersTest {
   @Test
   public void aPlanForANameThatHasLeftTheFilesIsWithdrawn() {
     Script run = new Script(1);
-    List<Long> before = List.copyOf(run.store.enacted());
+    List<Long> before = List.copyOf(run.judges.enacted());
     run.write("a.w", fixed(3));
     run.agents.plan(0, true);
     run.remove("a.w");
@@ -248,7 +248,7 @@ public class RareOrdersTest {
     run.agents.rest();
     assertThat(run.addresses("a.w")).isEmpty();
     // A revert would delete the name again, so its absence does not show that it never was live.
-    assertThat(run.store.enacted()).hasSameSizeAs(before);
+    assertThat(run.judges.enacted()).hasSameSizeAs(before);
   }
 
   @Test

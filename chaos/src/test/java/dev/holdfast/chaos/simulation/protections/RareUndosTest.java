@@ -38,7 +38,7 @@ public class RareUndosTest {
   }
 
   private long lastPlan() {
-    return run.store.chronicle().plans().lastKey();
+    return run.judges.chronicle().plans().lastKey();
   }
 
   private void rollBack(long plan) {
@@ -50,7 +50,7 @@ public class RareUndosTest {
     for (int gates = 0; gates < 6 && run.operator.advanceRollOuts(); gates++) {
       run.agents.rest();
     }
-    run.store.holds().judgeArrival(run.store.view(), run.files());
+    run.judges.holds().judgeArrival(run.judges.view(), run.files());
     assertThat(run.operator.rollOut(SHOP)).isEmpty();
   }
 
@@ -106,10 +106,10 @@ public class RareUndosTest {
   @Test
   public void theFilesOfACleanedPlanAreRefusedWhenTheyComeAgain() {
     commit("n1", fixed(3));
-    Act.Submitted wrong = run.store.chronicle().plans().get(lastPlan()).plan();
+    Act.Submitted wrong = run.judges.chronicle().plans().get(lastPlan()).plan();
     commit("n2", fixed(4));
     run.operator.send(new Command.CleanUp(1, Commands.HOUR, Optional.empty()));
-    assertThat(run.store.chronicle().isDeleted(wrong)).isTrue();
+    assertThat(run.judges.chronicle().isDeleted(wrong)).isTrue();
 
     rollBack(wrong.generation());
     run.operator.submit(wrong.files(), name("n1")::equals);
@@ -137,7 +137,7 @@ public class RareUndosTest {
 
     run.write("n2", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
     passAllGates();
-    assertThat(run.store.view().at(name("n2")).wanted())
+    assertThat(run.judges.view().at(name("n2")).wanted())
         .isEqualTo(Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
   }
 

@@ -1,10 +1,10 @@
 package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.util.List;
@@ -20,18 +20,18 @@ import java.util.stream.Stream;
 /// as in a random run.
 final class Script {
 
-  private final Timeline timeline = new Timeline();
   private final SortedMap<DomainName, SortedMap<RecordType, Stated>> entries = new TreeMap<>();
 
-  final World world = new World(timeline);
-  final Store store = new Store(world, new EventLog(timeline, false));
-  final Commands operator = new Commands(world, store, new SeededRandom(0));
-  final Agents agents;
+  final World world = new World(1, false);
+  final Store store = world.newStore(State.EMPTY);
+  final Judges judges = Judges.of(world, store);
+  final Commands operator = new Commands(world, store, judges, new SeededRandom(0));
+  final Fleet agents;
 
   /// Begins at rest and without protections. The zone has 12 names: its apex, the wildcard,
   /// `front`, and `n1` to `n9`.
   Script(int planners) {
-    agents = new Agents(world, store, planners, 1000, new SeededRandom(0), () -> {});
+    agents = new Fleet(world, store, judges, planners, 1000, new SeededRandom(0), () -> {});
     Catalogue.ZONES.forEach(zone -> operator.send(SimulatedNames.creation(zone)));
     write("*.w front n1 n2 n3 n4 n5 n6 n7 n8 n9", fixed(2));
     agents.rest();
@@ -90,17 +90,17 @@ final class Script {
   }
 
   void rollBackLastPlan() {
-    operator.rollBack(new Command.Selection.LiveFrom(store.enacted().getLast()));
+    operator.rollBack(new Command.Selection.LiveFrom(judges.enacted().getLast()));
   }
 
   Set<String> addresses(String label) {
-    return store.view().at(name(label)).addresses();
+    return judges.view().at(name(label)).addresses();
   }
 
   /// The names that differ from the files.
   List<DomainName> waiting() {
     return entries.keySet().stream()
-        .filter(owner -> !files().differences(store.view().at(owner)).isEmpty())
+        .filter(owner -> !files().differences(judges.view().at(owner)).isEmpty())
         .toList();
   }
 }

@@ -34,7 +34,8 @@ class WaitingIndexTest {
       WaitingNames index = new WaitingNames(2);
       Run run = new Run(seed, false);
       run.store()
-          .observe(state -> {
+          .listen((_, _, step) -> {
+            State state = step.state();
             WaitingNames fresh = new WaitingNames();
             assertThat(drift(index, state)).as(replay).isEqualTo(drift(fresh, state));
             for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.chaos.simulation.QuietAgents;
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.time.Duration;
@@ -21,10 +24,11 @@ public class RareBranchesTest {
   private static final DomainName API = RED.name("api");
 
   private final SeededRandom random = new SeededRandom(0);
-  private final World world = new World(false);
-  private final Store store = Store.withBranches(world);
-  private final Agents agents = new Agents(world, store, 1000, random);
-  private final Operator operator = new Operator(world, store);
+  private final World world = new World(1, false);
+  private final Store store = world.newStore(State.begunIn(Formats.NEWEST));
+  private final Judges judges = Judges.withBranches(world, store);
+  private final Fleet agents = new Fleet(world, store, judges, 1000, random);
+  private final Operator operator = new Operator(world, store, judges);
   private final Repository red =
       new Repository(new Team(RED, Team.Order.GIT, "red"), world, random);
   private Machine first;
@@ -178,7 +182,13 @@ public class RareBranchesTest {
   }
 
   private String headOf(DomainName zone) {
-    return store.stored(new Ledger.Part(red, zone)).orElseThrow().head().version().checkout().key();
+    return judges
+        .stored(new Ledger.Part(red, zone))
+        .orElseThrow()
+        .head()
+        .version()
+        .checkout()
+        .key();
   }
 
   private RecordSets live(DomainName owner) {

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.simulation.QuietAgents;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -35,10 +37,11 @@ public class RareDeliveriesTest {
           Situation.RETIRED_BY_VOTES);
 
   private final SeededRandom random = new SeededRandom(0);
-  private final World world = new World(false);
-  private final Store store = new Store(world, Formats.NEWEST);
-  private final Agents agents = new Agents(world, store, 1000, random);
-  private final Operator operator = new Operator(world, store);
+  private final World world = new World(1, false);
+  private final Store store = world.newStore(State.begunIn(Formats.NEWEST));
+  private final Judges judges = Judges.of(world, store);
+  private final Fleet agents = new Fleet(world, store, judges, 1000, random);
+  private final Operator operator = new Operator(world, store, judges);
   private Repository red;
 
   @Test

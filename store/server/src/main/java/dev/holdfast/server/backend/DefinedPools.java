@@ -24,18 +24,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The first pools that have each check, by the live definitions of some zones. Reports name only a
 /// few pools of a shared backend, and a health state names none.
-final class DefinedPools {
+public final class DefinedPools {
   private final Map<String, SortedSet<String>> byCheck = new HashMap<>();
 
   /// Keeps the pools of the whole store while no definition changes, so that a list does not read
   /// all names again for each of its pages.
-  static final class Cache {
+  public static final class Cache {
     private record Entry(Zones zones, DefinedPools pools) {}
 
     /// The reference is soft, because it holds an old state.
     private SoftReference<Entry> last = new SoftReference<>(null);
 
-    synchronized DefinedPools of(Zones zones) {
+    public synchronized DefinedPools of(Zones zones) {
       DefinedPools pools =
           Optional.ofNullable(last.get())
               .filter(it -> haveSameDefinitions(it.zones(), zones))
@@ -107,6 +107,11 @@ final class DefinedPools {
     if (pools.size() > Limits.POOLS_OF_BACKEND) {
       pools.removeLast();
     }
+  }
+
+  /// The pools by the key of their check.
+  public Map<String, Set<String>> byCheck() {
+    return Collections.unmodifiableMap(byCheck);
   }
 
   Set<String> of(String check) {

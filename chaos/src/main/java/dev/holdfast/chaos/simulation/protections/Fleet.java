@@ -7,15 +7,14 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.enactor.EnactorOptions;
-import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
-import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.single.Agents;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.chaos.simulation.single.Work;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -34,15 +33,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The product's planners and enactors, and the leader's refreshes and retirements. Before any
-/// write of an agent, others may act, so that the write is late.
-final class Agents {
+/// The agents of a run, with the files and faults of its planners, and the order of their steps.
+/// Before any write of an agent, others may act, so that the write is late.
+final class Fleet {
 
-  static final int MAX_ROUNDS = 30;
+  private static final int MAX_ROUNDS = 30;
+
+  /// A planner looks at some names only every ten seconds.
+  private static final Agents.Convergence CONVERGENCE =
+      new Agents.Convergence(MAX_ROUNDS, Duration.ofSeconds(3), Duration.ofSeconds(11));
+
   private static final List<String> ENACTORS = List.of("enactor-1", "enactor-2");
 
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final SeededRandom random;
 
   private final Runnable beforeWrite;
@@ -68,20 +73,18 @@ final class Agents {
   /// The number of the newest files; 0 while they have no order.
   private long version;
 
-  private interface Work {
-    void run() throws InterruptedException;
-  }
-
   /// @param sliceSize how many names an enactor writes in one command
-  Agents(
+  Fleet(
       World world,
       Store store,
+      Judges judges,
       int plannerCount,
       int sliceSize,
       SeededRandom random,
       Runnable beforeWrite) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.random = random;
     this.beforeWrite = beforeWrite;
     for (int left = plannerCount; left > 0; left--) {
@@ -89,23 +92,14 @@ final class Agents {
     }
     EnactorOptions options = EnactorOptions.DEFAULT.withSliceSize(sliceSize);
     for (String name : ENACTORS) {
-      EnactorPass pass =
-          new EnactorPass(
-              new SimulatedPlans(store.calls(name, beforeWrite, _ -> {}), Duration.ofHours(1)),
-              options,
-              _ -> {});
-      long[] newest = {0};
-      enactors.add(() -> unlessBusy(name, () -> newest[0] = pass.run(newest[0])));
+      Work enactor = Agents.enactor(store.calls(name, beforeWrite, _ -> {}), options);
+      enactors.add(() -> unlessBusy(name, enactor));
     }
   }
 
   private void unlessBusy(String agent, Work work) {
     if (busy.add(agent)) {
-      try {
-        work.run();
-      } catch (InterruptedException impossible) {
-        throw new IllegalStateException("nobody interrupts an agent here", impossible);
-      }
+      work.perform();
       busy.remove(agent);
     }
   }
@@ -119,7 +113,7 @@ final class Agents {
   /// Replaces the files. Each planner gets them at one of its next steps.
   void publish(PlanFiles next) {
     files = next;
-    store.chronicle().published(next);
+    judges.chronicle().published(next);
     version += version > 0 ? 1 : 0;
     parsed = directory(next.contents(), version, Optional.empty());
     areFilesBroken = false;
@@ -226,19 +220,41 @@ final class Agents {
   /// As in the product, a pass follows an event or a pause. The second enactor works only while the
   /// first is held up, because each new enactor tries all refused names again.
   private void enact() {
-    if (seenEvents != store.events() || !world.now().isBefore(recheckAt)) {
-      seenEvents = store.events();
+    if (seenEvents != judges.events() || !world.now().isBefore(recheckAt)) {
+      seenEvents = judges.events();
       recheckAt = world.now().plus(EnactorOptions.DEFAULT.recheck());
       enactors.get(busy.contains(ENACTORS.getFirst()) ? 1 : 0).run();
     }
   }
 
   private void retire() {
-    unlessBusy("retirer", () -> store.retire(beforeWrite));
+    unlessBusy("retirer", Agents.retirer(store.calls("leader", beforeWrite, _ -> {})));
   }
 
   private void refresh() {
-    unlessBusy("leader", () -> store.refresh(beforeWrite));
+    unlessBusy("leader", () -> refresh(beforeWrite));
+  }
+
+  /// Proposes one slice of refreshes, as the leader does; returns whether there was one.
+  boolean refresh(Runnable beforeProposal) {
+    Optional<Command.Refresh> refresh = store.nextRefresh();
+    judges.leaderHasLooked(refresh.isPresent());
+    refresh.ifPresent(command -> {
+      beforeProposal.run();
+      store.apply("leader", command);
+    });
+    return refresh.isPresent();
+  }
+
+  /// Starts a drain in a state at rest, and has the result compared with the preview.
+  void drainWithPreview(Command.Drain command) {
+    judges.judgeDrain(
+        command,
+        () -> {
+          long id = ((Outcome.Drained) store.apply("operator", command).outcome()).drain();
+          for (int round = 0; round < MAX_ROUNDS && refresh(() -> {}); round++) {}
+          return id;
+        });
   }
 
   /// Lets every agent take one step; returns whether a plan, a head, a vote or a name has changed.
@@ -254,26 +270,16 @@ final class Agents {
     refresh();
     enact();
     return hasLostReport
-        || before.zones() != store.state().zones()
-        || before.plans() != store.state().plans()
-        || before.sources() != store.state().sources()
+        || Agents.haveProgressed(before, store.state())
         || before.verdicts().byCheck() != store.state().verdicts().byCheck();
   }
 
   /// Runs the agents until nothing changes any more, and has that state judged.
   void rest() {
     cutOff.clear();
-
-    for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
-      if (rounds > MAX_ROUNDS) {
-        throw Property.PROGRESS.broken("the agents do not converge", rounds + " rounds");
-      }
-      // A planner looks at some names only every ten seconds.
-      world.pass(Duration.ofSeconds(quiet == 0 ? 3 : 11));
-      quiet = round() ? 0 : quiet + 1;
-    }
+    Agents.converge(world, CONVERGENCE, this::round);
     boolean areFilesKnown = !areFilesBroken && planners.stream().anyMatch(PlannerProcess::plans);
-    store.judgeRest(
+    judges.judgeRest(
         areFilesKnown ? Optional.of(files) : Optional.empty(),
         planners.stream()
             .filter(it -> !it.isPaused && it.hasZones)
@@ -302,16 +308,17 @@ final class Agents {
     PlannerProcess(Reporter reporter) {
       this.reporter = reporter;
       this.name = reporter.caller();
-      this.checks = new Checks(reporter, world, store, beforeWrite);
+      this.checks = new Checks(reporter, world, store, judges, beforeWrite);
       StoreCalls calls = store.calls(name, beforeWrite, this::wrote);
       this.planner =
-          new Planner(
+          Agents.planner(
+              name,
               new Planner.Identity(reporter.planner(), "plans", ""),
               () -> directory,
               FilesHistory.NONE,
               checks,
-              new SimulatedPlannerStore(name, random, EventLog.OFF, calls, () -> {}),
-              world::now);
+              calls,
+              random);
     }
 
     String caller() {
@@ -355,13 +362,15 @@ final class Agents {
       hasLostReport |=
           outcome.refusals().stream().anyMatch(Refusal.NoSuchPlanner.class::isInstance);
       if (outcome instanceof Outcome.PlanOpened(long generation)) {
-        store.opened(generation, own, false, own == files);
+        judges.opened(generation, own, false, own == files);
 
       } else if (outcome instanceof Outcome.PlannerReported) {
-        store.retirements().reported(name, found);
+        judges.retirements().reported(name, found);
       } else if (outcome instanceof Outcome.PlanSealed
           || outcome instanceof Outcome.VersionsOffered) {
-        store.movedHeads().forEach(zone -> store.retirements().accepted(zone, own, store.view()));
+        judges
+            .movedHeads()
+            .forEach(zone -> judges.retirements().accepted(zone, own, judges.view()));
       }
     }
 

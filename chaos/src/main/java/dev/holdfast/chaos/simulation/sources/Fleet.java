@@ -1,29 +1,28 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.agents.enactor.EnactorOptions;
-import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.agents.planner.SourceSubmission;
-import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
-import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.protocol.sources.RetirementTransitions;
+import dev.holdfast.chaos.simulation.single.Agents;
+import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.chaos.simulation.single.Work;
 import dev.holdfast.protocol.state.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The planners, the jobs that submit files, the enactors and the leader's retirements.
-final class Agents {
-  private static final int MAX_ROUNDS = 40;
+/// The agents of a run: the planners, the jobs that submit files, the enactors and the leader's
+/// retirements.
+final class Fleet {
 
   /// A planner reports after 15 seconds that it is behind, and looks at some names only every 10.
-  private static final Duration QUIET_TIME = Duration.ofSeconds(16);
+  private static final Agents.Convergence CONVERGENCE =
+      new Agents.Convergence(40, Duration.ofSeconds(2), Duration.ofSeconds(16));
 
   /// @param work one step of the process
-  record Agent(Caller caller, Caller.Work work) {
+  record Agent(Caller caller, Work work) {
     void step() {
       caller.take(work);
     }
@@ -48,37 +47,29 @@ final class Agents {
   final List<Machine> machines = new ArrayList<>();
   private final World world;
   private final Store store;
+  private final Judges judges;
   private final SeededRandom random;
   private final List<Agent> enactors = new ArrayList<>();
   private final List<Agent> jobs = new ArrayList<>();
   private final Agent leader;
 
   /// @param sliceSize how many names an enactor writes in one command
-  Agents(World world, Store store, int sliceSize, SeededRandom random) {
+  Fleet(World world, Store store, Judges judges, int sliceSize, SeededRandom random) {
     this.world = world;
     this.store = store;
+    this.judges = judges;
     this.random = random;
     for (String name : List.of("enactor-1", "enactor-2")) {
       Caller caller = caller(name);
-      EnactorPass pass =
-          new EnactorPass(
-              new SimulatedPlans(caller, Duration.ofHours(1)),
-              EnactorOptions.DEFAULT.withSliceSize(sliceSize).withKeepPlans(1),
-              _ -> {});
-      long[] newest = {0};
-      enactors.add(new Agent(caller, () -> newest[0] = pass.run(newest[0])));
+      EnactorOptions options = EnactorOptions.DEFAULT.withSliceSize(sliceSize).withKeepPlans(1);
+      enactors.add(new Agent(caller, Agents.enactor(caller, options)));
     }
     Caller caller = caller("leader");
-    this.leader =
-        new Agent(
-            caller,
-            () ->
-                RetirementTransitions.due(caller.read(), world.now())
-                    .forEach(it -> caller.call(it, "")));
+    this.leader = new Agent(caller, Agents.retirer(caller));
   }
 
   private Caller caller(String name) {
-    return new Caller(name, world, store, _ -> {});
+    return new Caller(name, world, store, judges, _ -> {});
   }
 
   Machine addMachine(Repository repository, boolean isOfEarlierRelease) {
@@ -99,6 +90,7 @@ final class Agents {
             setup,
             world,
             store,
+            judges,
             random));
     return machines.getLast();
   }
@@ -116,7 +108,7 @@ final class Agents {
   Agent job(Snapshot files, boolean isStrict) {
     Caller caller = caller("job-" + (jobs.size() + 1));
     if (isStrict) {
-      store.branches().orElseThrow().startedStrictly(caller.name);
+      judges.branches().orElseThrow().startedStrictly(caller.name);
     }
     caller.workFrom(files);
     jobs.add(
@@ -129,9 +121,8 @@ final class Agents {
                             .onBranch(isStrict ? Repository.MAIN : ""),
                         files.directory,
                         files.repository.newClone(
-                            () -> store.branches().isPresent() ? files.branch : ""),
-                        new SimulatedPlannerStore(
-                            caller.name, random, EventLog.OFF, caller, () -> {}),
+                            () -> judges.branches().isPresent() ? files.branch : ""),
+                        Agents.plannerStore(caller.name, caller, random),
                         world::now)
                     .refused()
                     .forEach(_ -> world.count(Situation.JOB_REFUSED));
@@ -164,24 +155,15 @@ final class Agents {
     machines.forEach(Machine::step);
     enact();
     leader.step();
-    State after = store.state();
     return machines.stream().anyMatch(Machine::hasWork)
-        || before.zones() != after.zones()
-        || before.plans() != after.plans()
-        || before.sources() != after.sources();
+        || Agents.haveProgressed(before, store.state());
   }
 
   /// Runs the agents until nothing changes any more, and has that state judged. Paused ones stay
   /// paused, and no clone pulls.
   void rest() {
     world.eventLog().log("judge", () -> "lets the agents converge");
-    for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
-      if (rounds > MAX_ROUNDS) {
-        throw Property.PROGRESS.broken("the agents do not converge", rounds + " rounds");
-      }
-      world.pass(quiet == 0 ? Duration.ofSeconds(2) : QUIET_TIME);
-      quiet = round() ? 0 : quiet + 1;
-    }
-    new RestJudge(world, store).judge(machines);
+    Agents.converge(world, CONVERGENCE, this::round);
+    new RestJudge(world, store, judges).judge(machines);
   }
 }

@@ -1,17 +1,13 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Restoration;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
-import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -29,15 +25,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The state machine with a single copy of the state. It passes every command to the judges.
-final class Store {
+/// Passes every command of a store to the judges of the sources, with the files that its caller
+/// works from.
+final class Judges {
   private record Backup(State state, Ledger ledger) {}
 
   private final World world;
+  private final Store store;
   private final Readings readings;
   private final Map<Repository, String> sources = new HashMap<>();
-  private final SnapshotsAgree snapshots = new SnapshotsAgree();
-  private State state;
+  private final Map<String, Snapshot> filesByCaller = new HashMap<>();
   private Ledger ledger;
   private OrderJudge order;
   private NameJudge names;
@@ -48,29 +45,32 @@ final class Store {
   private Instant changedAt;
   private Optional<Backup> backup = Optional.empty();
 
-  Store(World world, int format) {
+  private Judges(World world, Store store) {
     this.world = world;
+    this.store = store;
     this.readings = new Readings(world);
-    begin(State.begunIn(format), new Ledger());
+    begin(new Ledger());
   }
 
-  /// A store for one team that works with branches. It is never restored.
-  static Store withBranches(World world) {
-    Store store = new Store(world, Formats.NEWEST);
-    store.branches = Optional.of(new BranchJudge(world, store.readings, store.ledger));
-    return store;
+  static Judges of(World world, Store store) {
+    Judges judges = new Judges(world, store);
+    store.listen(judges::judge);
+    return judges;
   }
 
-  private void begin(State first, Ledger known) {
-    state = first;
+  /// The judges for one team that works with branches. Its store is never restored.
+  static Judges withBranches(World world, Store store) {
+    Judges judges = of(world, store);
+    judges.branches = Optional.of(new BranchJudge(world, judges.readings, judges.ledger));
+    return judges;
+  }
+
+  private void begin(Ledger known) {
+    State first = store.state();
     ledger = known;
     order = new OrderJudge(world, readings, known);
     names = new NameJudge(world, known);
     changedAt = first.isEmpty() ? world.now() : first.clock();
-  }
-
-  State state() {
-    return state;
   }
 
   Ledger ledger() {
@@ -91,26 +91,26 @@ final class Store {
 
   /// The zones of these files that exist.
   List<DomainName> zonesOf(Snapshot files) {
-    return files.zones().stream().filter(it -> state.zones().find(it).isPresent()).toList();
+    return files.zones().stream().filter(it -> store.state().zones().find(it).isPresent()).toList();
   }
 
   /// What the store keeps of a team's files in a zone.
   Optional<SourceZone> stored(Ledger.Part part) {
     return Optional.ofNullable(sources.get(part.repository()))
-        .flatMap(source -> state.sources().find(source, part.zone()));
+        .flatMap(source -> store.state().sources().find(source, part.zone()));
   }
 
   void upgrade() {
-    if (!state.has(Feature.SOURCES)) {
+    if (!store.state().has(Feature.SOURCES)) {
       world.eventLog().log("store", () -> "reaches the newest format");
-      state = Protocol.reaching(state, Formats.NEWEST);
+      store.upgrade();
     }
   }
 
   void backUp() {
     world.eventLog().log("store", () -> "is backed up");
-    noteTime(state);
-    backup = Optional.of(new Backup(state.at(world.now()), ledger.copy()));
+    noteTime(store.state());
+    backup = Optional.of(new Backup(store.backUp(), ledger.copy()));
   }
 
   /// Restores the last backup, at most once. The agents keep running.
@@ -118,11 +118,8 @@ final class Store {
     backup.ifPresent(saved -> {
       world.eventLog().log("store", () -> "is restored");
       world.count(Situation.RESTORE);
-      begin(
-          Protocol.reaching(
-              Restoration.of(saved.state, Restoration.USUAL_LEAP, "operator", "simulated"),
-              state.rules().format()),
-          saved.ledger);
+      store.restore(saved.state, "operator");
+      begin(saved.ledger);
       readings.restored();
     });
     backup = Optional.empty();
@@ -133,19 +130,22 @@ final class Store {
     changedAt = world.now();
   }
 
-  /// @param files from which the caller works
-  Reply apply(String caller, Optional<Snapshot> files, Command command) {
-    State before = state;
-    Request request = Request.of(caller, command);
-    Step step = Protocol.apply(before, request, world.now());
-    state = step.state();
+  /// The later commands of `caller` follow from these files, or from none.
+  void worksFrom(String caller, Optional<Snapshot> files) {
+    files.ifPresentOrElse(it -> filesByCaller.put(caller, it), () -> filesByCaller.remove(caller));
+  }
+
+  private void judge(State before, Request request, Step step) {
+    String caller = request.caller();
+    Command command = request.command();
+    Optional<Snapshot> files = Optional.ofNullable(filesByCaller.get(caller));
     Outcome outcome = step.reply().outcome();
     List<DomainName> changed =
-        before.zones() == state.zones()
+        before.zones() == store.state().zones()
             ? List.of()
             : Layout.ALL.stream()
-                .filter(
-                    owner -> !before.zones().contents(owner).equals(state.zones().contents(owner)))
+                .filter(owner ->
+                    !before.zones().contents(owner).equals(store.state().zones().contents(owner)))
                 .toList();
     world.count(Situation.COMMAND);
     if (!changed.isEmpty()
@@ -159,25 +159,23 @@ final class Store {
                   files.map(it -> "with " + it + " ").orElse("")
                       + words(command, outcome, changed));
     }
-    boolean hasEffect = !changed.isEmpty() || before.sources() != state.sources();
+    boolean hasEffect = !changed.isEmpty() || before.sources() != store.state().sources();
     if (hasEffect) {
       noteTime(before);
     }
     files.ifPresent(it -> judgeFiles(caller, it, before, command, outcome));
     judgeRecords(before, command, changed);
-    if (hasEffect || before.plans() != state.plans()) {
+    if (hasEffect || before.plans() != store.state().plans()) {
       ledger.heads().keySet().stream()
           .filter(this::isShownAsLive)
-          .forEach(part -> names.shownAsLive(state, part));
+          .forEach(part -> names.shownAsLive(store.state(), part));
     }
-    if (snapshots.judge(before, request, world.now(), step)) {
-      world.count(Situation.SNAPSHOT_COPY);
-    }
-    return step.reply();
   }
 
   private boolean isShownAsLive(Ledger.Part part) {
-    return stored(part).filter(it -> HeadLiveness.obstacle(state, it).isEmpty()).isPresent();
+    return stored(part)
+        .filter(it -> HeadLiveness.obstacle(store.state(), it).isEmpty())
+        .isPresent();
   }
 
   private void judgeFiles(
@@ -186,7 +184,7 @@ final class Store {
     if (outcome instanceof Outcome.SourceJoined joined) {
       sources.put(files.repository, joined.source());
     } else if (outcome instanceof Outcome.PlannerReported
-        && state.sources().membershipOf(new Reporter(caller, caller).key()).isPresent()) {
+        && store.state().sources().membershipOf(new Reporter(caller, caller).key()).isPresent()) {
       readings.reported(caller);
       String branch =
           ((Command.ReportPlanner) command)
@@ -197,7 +195,8 @@ final class Store {
       branches.ifPresent(it -> it.reported(caller, branch, files.repository));
     } else if (branches.isPresent()) {
       if (command instanceof Command.OfferVersions || command instanceof Command.SealPlan) {
-        state
+        store
+            .state()
             .sources()
             .all()
             .filter(it -> it.head().movedAt() > before.revision())
@@ -205,7 +204,8 @@ final class Store {
             .forEach(it -> branches.get().taken(caller, files, it.zone()));
       }
     } else if (outcome instanceof Outcome.VersionsOffered) {
-      state
+      store
+          .state()
           .sources()
           .all()
           .filter(it -> it.head().movedAt() > before.revision())
@@ -213,7 +213,9 @@ final class Store {
     } else if (command instanceof Command.SealPlan seal) {
       if (outcome instanceof Outcome.PlanSealed) {
         order.sealed(
-            caller, files, (Plan.Sealed) state.plans().find(seal.generation()).orElseThrow());
+            caller,
+            files,
+            (Plan.Sealed) store.state().plans().find(seal.generation()).orElseThrow());
       } else {
         world.count(Situation.SEAL_REFUSED);
       }
@@ -223,7 +225,7 @@ final class Store {
   private void judgeRecords(State before, Command command, List<DomainName> changed) {
     for (DomainName owner : changed) {
       if (command instanceof Command.EnactPlan enact) {
-        RecordSets contents = state.zones().contents(owner);
+        RecordSets contents = store.state().zones().contents(owner);
         branches.ifPresentOrElse(
             it -> it.enacted(owner, contents),
             () -> order.enacted(enact.generation(), owner, contents));
@@ -232,7 +234,7 @@ final class Store {
       }
     }
     if (!changed.isEmpty()) {
-      names.changed(before, state, command, changed);
+      names.changed(before, store.state(), command, changed);
     }
   }
 
@@ -245,7 +247,7 @@ final class Store {
               "seals %d %s "
                       .formatted(
                           seal.generation(),
-                          state.plans().find(seal.generation()).orElse(null)
+                          store.state().plans().find(seal.generation()).orElse(null)
                                   instanceof Plan.Sealed plan
                               ? plan.contents().endpoints().keySet()
                               : "")
@@ -261,7 +263,7 @@ final class Store {
             Stream.of(what + ": " + outcome.summary()),
             outcome.refusals().stream().map(it -> "refused: " + it),
             changed.stream()
-                .map(owner -> owner + " has " + Layout.text(state.zones().contents(owner))))
+                .map(owner -> owner + " has " + Layout.text(store.state().zones().contents(owner))))
         .flatMap(lines -> lines)
         .collect(Collectors.joining("\n      "));
   }
@@ -275,7 +277,8 @@ final class Store {
                     zone.move()
                         .map(Object::toString)
                         .or(() ->
-                            state
+                            store
+                                .state()
                                 .sources()
                                 .find(offer.source(), zone.zone())
                                 .flatMap(it -> it.head().copyOf(offer.planner()))

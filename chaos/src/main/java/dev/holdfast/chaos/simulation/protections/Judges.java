@@ -2,23 +2,16 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.chaos.simulation.actor.StoreCalls;
-import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.judge.ForwardOnly;
 import dev.holdfast.chaos.simulation.judge.NeverEmpty;
 import dev.holdfast.chaos.simulation.judge.Promise;
-import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
+import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
-import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Restoration;
 import dev.holdfast.protocol.plans.PlanPreview;
-import dev.holdfast.protocol.refresh.AnswerIndex;
-import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
-import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -30,7 +23,6 @@ import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.UndrainedName;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,13 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
-/// The state machine with a single copy of the state. It passes every command to the judges.
-final class Store {
+/// Passes every command of a store to the judges of the protections, in their terms.
+final class Judges {
 
   private final World world;
-  private final EventLog eventLog;
+  private final Store store;
   private final Chronicle chronicle = new Chronicle();
   private final HoldJudge holds = new HoldJudge(chronicle);
   private final UndoJudge undos;
@@ -59,15 +51,11 @@ final class Store {
   private final ClosingJudge closings;
   private final DeadEditJudge deadEdits;
   private final HistoryJudge histories = new HistoryJudge();
-  private final SnapshotsAgree snapshots = new SnapshotsAgree();
   private final List<Promise> promises =
       List.of(new ForwardOnly(), NeverEmpty.acrossZones(Catalogue.ALL, this::mayEmpty));
   private final WaitingNames waiting = new WaitingNames();
   private final Map<Long, Act.Submitted> plans = new HashMap<>();
   private final List<Long> enacted = new ArrayList<>();
-  private State state = State.EMPTY;
-  private Consumer<State> observer = _ -> {};
-  private AnswerIndex index = new AnswerIndex();
   private long events;
   private long revisionBefore;
   private View view = View.EMPTY;
@@ -75,9 +63,18 @@ final class Store {
   /// The names from which the leader has made its last refresh.
   private View viewOfLeader = View.EMPTY;
 
-  Store(World world, EventLog eventLog) {
+  /// What the command that is being applied reports, if it is a report of backends.
+  private Optional<Reports.Part> part = Optional.empty();
+
+  static Judges of(World world, Store store) {
+    Judges judges = new Judges(world, store);
+    store.listen(judges::judge);
+    return judges;
+  }
+
+  private Judges(World world, Store store) {
     this.world = world;
-    this.eventLog = eventLog;
+    this.store = store;
     this.edits = new EditJudge(world, chronicle);
     this.undos = new UndoJudge(world, chronicle, edits);
     this.puts = new PutJudge(world, chronicle);
@@ -121,10 +118,6 @@ final class Store {
     return holds;
   }
 
-  State state() {
-    return state;
-  }
-
   View view() {
     return view;
   }
@@ -141,51 +134,19 @@ final class Store {
         new Act.Submitted(generation, files, isManual, isOfNewestFiles, world.now(), view));
   }
 
-  /// The calls of one caller.
+  /// Applies a report of backends.
   ///
-  /// @param beforeWrite lets others act between a read and the write that follows from it
-  StoreCalls calls(String caller, Runnable beforeWrite, Consumer<Outcome> afterWrite) {
-    return new StoreCalls() {
-      @Override
-      public State read() {
-        return state.at(now());
-      }
-
-      @Override
-      public Reply call(Command command, String reason) {
-        beforeWrite.run();
-        Reply reply = apply(caller, command);
-        afterWrite.accept(reply.outcome());
-        return reply;
-      }
-
-      @Override
-      public Instant now() {
-        return world.now();
-      }
-    };
+  /// @param reported what the command reports, in the judges' terms
+  void report(Command.ReportBackends command, Reports.Part reported) {
+    part = Optional.of(reported);
+    store.apply(reported.planner().caller(), command);
+    part = Optional.empty();
   }
 
-  /// @param part what the command reports, in the judges' terms
-  void report(Command.ReportBackends command, Reports.Part part) {
-    apply(part.planner().caller(), command, Optional.of(part));
-  }
-
-  /// `next` gets the state after each command.
-  void observe(Consumer<State> next) {
-    observer = next;
-  }
-
-  Reply apply(String caller, Command command) {
-    return apply(caller, command, Optional.empty());
-  }
-
-  private Reply apply(String caller, Command command, Optional<Reports.Part> part) {
-    State before = state;
-    revisionBefore = state.revision();
-    Request request = new Request(Optional.empty(), caller, "simulated", command);
-    Step step = Protocol.apply(before, request, world.now());
-    state = step.state();
+  private void judge(State before, Request request, Step step) {
+    State state = step.state();
+    Command command = request.command();
+    revisionBefore = before.revision();
     View next = state.zones() == before.zones() ? view : view.next(state.zones());
     Act act =
         new Act(
@@ -196,8 +157,7 @@ final class Store {
             planOf(command),
             overridesOf(command.enactedPlan()));
     view = next;
-    observer.accept(state);
-    eventLog.log(caller, () -> words(act));
+    world.eventLog().log(request.caller(), () -> words(act));
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;
     world.follow(command, act.outcome());
@@ -213,9 +173,6 @@ final class Store {
     closings.judge(act, state.zones());
     deadEdits.judge(act);
     histories.judge(act, before, state);
-    if (snapshots.judge(before, request, world.now(), step)) {
-      world.count(Situation.SNAPSHOT_COPY);
-    }
     holds.follow(act);
     chronicle.follow(act);
     if (act.isEnactment() && !act.edited().isEmpty()) {
@@ -230,7 +187,6 @@ final class Store {
           PlanPreview.of(before, enact, world.now()),
           ((Command.Scope.Named) enact.scope()).endpoints());
     }
-    return step.reply();
   }
 
   private void judgeVerdicts(Act act, Optional<Reports.Part> accepted) {
@@ -238,29 +194,27 @@ final class Store {
     boolean changesRoles =
         act.command() instanceof Command.GrantRole || act.command() instanceof Command.RevokeRole;
     verdicts.judge(
-        state.verdicts(),
+        store.state().verdicts(),
         new VerdictJudge.StepEvents(
             accepted,
             changesRoles,
             view,
             act.command() instanceof Command.Refresh ? viewOfLeader : view,
-            state.revision()));
+            store.state().revision()));
   }
 
   /// Makes a backup, and restores it at once. The agents keep running.
   void restore() {
-    state =
-        Restoration.of(state.at(world.now()), Restoration.USUAL_LEAP, Commands.CALLER, "simulated");
-    view = view.next(state.zones());
+    store.restore(store.backUp(), Commands.CALLER);
+    view = view.next(store.state().zones());
     events++;
     enacted.clear();
-    changeLeader();
     world.restored();
     chronicle.restored();
     limits.forEach(LimitJudge::restored);
     verdicts.judge(
-        state.verdicts(),
-        new VerdictJudge.StepEvents(Optional.empty(), false, view, view, state.revision()));
+        store.state().verdicts(),
+        new VerdictJudge.StepEvents(Optional.empty(), false, view, view, store.state().revision()));
   }
 
   private static boolean isEvent(Act act) {
@@ -294,7 +248,7 @@ final class Store {
   private List<Long> overridesOf(long plan) {
     return plan == 0
         ? List.of()
-        : state.overrides().values().stream()
+        : store.state().overrides().values().stream()
             .filter(it ->
                 it.plans().stream()
                     .anyMatch(user ->
@@ -330,32 +284,18 @@ final class Store {
     return words.toString();
   }
 
-  /// Proposes one slice of refreshes, as the leader does; returns whether there was one.
-  boolean refresh(Runnable beforeWrite) {
-    index.moveTo(state, world.now());
+  /// The leader has looked for refreshes in the present state.
+  void leaderHasLooked(boolean hasFoundRefresh) {
     viewOfLeader = view;
-    Optional<Command.Refresh> refresh = index.nextRefresh();
-    if (refresh.isEmpty()) {
+    if (!hasFoundRefresh) {
       causes.settle(view);
-    }
-    refresh.ifPresent(command -> {
-      beforeWrite.run();
-      apply("leader", command);
-    });
-    return refresh.isPresent();
-  }
-
-  /// Proposes the retirements that are due, as the leader does.
-  void retire(Runnable beforeWrite) {
-    for (Command.Retire command : RetirementTransitions.due(state, world.now())) {
-      beforeWrite.run();
-      apply("leader", command);
     }
   }
 
   /// The zones whose heads the last command has moved.
   List<DomainName> movedHeads() {
-    return state
+    return store
+        .state()
         .sources()
         .all()
         .filter(it -> it.head().movedAt() > revisionBefore)
@@ -363,13 +303,10 @@ final class Store {
         .toList();
   }
 
-  /// The new leader has only the state.
-  void changeLeader() {
-    index = new AnswerIndex();
-  }
-
-  /// Starts a drain in a state at rest, and compares the result with the preview.
-  void drainWithPreview(Command.Drain command) {
+  /// Compares the preview of a drain in a state at rest with its result.
+  ///
+  /// @param carryOut starts the drain, refreshes all answers, and returns the id of the drain
+  void judgeDrain(Command.Drain command, LongSupplier carryOut) {
     View before = view;
     DrainScan survey =
         survey(
@@ -384,9 +321,8 @@ final class Store {
         survey.remaining(Optional.empty(), Integer.MAX_VALUE).stream()
             .map(survey::message)
             .toList();
-    long id = ((Outcome.Drained) apply("operator", command).outcome()).drain();
-    for (int round = 0; round < Agents.MAX_ROUNDS && refresh(() -> {}); round++) {}
-    DrainScan status = survey(state.drains().find(id).orElseThrow());
+    long id = carryOut.getAsLong();
+    DrainScan status = survey(store.state().drains().find(id).orElseThrow());
     truth.judgeDrain(
         command,
         before,
@@ -396,7 +332,8 @@ final class Store {
   }
 
   private DrainScan survey(Drain drain) {
-    return new DrainScan(waiting, state, world.now(), drain, List.of(new Scope.WholeStore()));
+    return new DrainScan(
+        waiting, store.state(), world.now(), drain, List.of(new Scope.WholeStore()));
   }
 
   /// Judges a state in which no agent has anything left to do.
@@ -408,17 +345,17 @@ final class Store {
     verdicts.judgeRest(view);
     closings.judgeRest(view);
     failOvers.judgeKnowledge(view, running);
-    failOvers.judgeRest(view, index.abnormal());
+    failOvers.judgeRest(view, store.abnormal());
     if (!world.exempts(Situation.FILES_UNKNOWN, files.isEmpty())) {
       PlanFiles known = files.orElseThrow();
       limits.forEach(judge -> judge.judgeRest(view, known, owner -> waitsForPerson(owner, known)));
-      puts.judgeRest(known, index.abnormal());
+      puts.judgeRest(known, store.abnormal());
       truth.judgeDrift(view, known, drift());
     }
   }
 
   private boolean waitsForPerson(DomainName owner, PlanFiles files) {
-    return state.plans().sealedNewestFirst().stream()
+    return store.state().plans().sealedNewestFirst().stream()
         .filter(plan -> plan.contents().covers(owner))
         .findFirst()
         .filter(plan ->
@@ -426,7 +363,7 @@ final class Store {
                 && isSameOrOnlyText(
                     plans.get(plan.generation()).files().entries().get(owner),
                     files.entries().get(owner))
-                && plan.generation() > state.zones().at(owner).generation())
+                && plan.generation() > store.state().zones().at(owner).generation())
         .isPresent();
   }
 
@@ -439,8 +376,8 @@ final class Store {
     DriftScan survey =
         new DriftScan(
             waiting,
-            NameConditions.NONE.next(index.abnormal(), world.now()),
-            state,
+            NameConditions.NONE.next(store.abnormal(), world.now()),
+            store.state(),
             world.now(),
             Optional.empty());
     Set<DomainName> drift = new TreeSet<>();
