@@ -171,6 +171,15 @@ class CommandLineTest {
     assertThat(run.err()).contains("--plan", "mutually exclusive");
   }
 
+  /// The invalid base port keeps a cluster from starting if the refusal is lost.
+  @Test
+  void upDoesNotOpenAnInsecureClusterToOtherMachines(@TempDir Path directory) {
+    Cli run = Cli.run("up", "--listen-all", "--insecure", "--base-port=1", "--data=" + directory);
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).contains("--listen-all with --insecure");
+    assertThat(directory).isEmptyDirectory();
+  }
+
   @Test
   void reportsAnInvalidDuration() {
     Cli run = Cli.run("cleanup", "--open-older-than", "soon");

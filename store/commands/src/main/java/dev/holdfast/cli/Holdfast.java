@@ -10,6 +10,7 @@ import dev.holdfast.cli.backup.BackupCommands;
 import dev.holdfast.cli.bench.RunBench;
 import dev.holdfast.cli.certs.CertCommands;
 import dev.holdfast.cli.cluster.CleanUp;
+import dev.holdfast.cli.cluster.Probe;
 import dev.holdfast.cli.cluster.Status;
 import dev.holdfast.cli.condition.ShowConditions;
 import dev.holdfast.cli.config.ConfigCommands;
@@ -157,6 +158,7 @@ final class Holdfast {
                 CertCommands.class,
                 ConfigCommands.class,
                 RunNode.class,
+                Probe.class,
                 RunPlanner.class,
                 RunEnactor.class,
                 MemberCommands.class,

@@ -5,6 +5,7 @@ import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.file.AtomicFile;
 import dev.holdfast.file.FileTrees;
+import dev.holdfast.server.config.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,21 +24,26 @@ final class DataDirectorySetup {
   private static final String TLS =
       "tls: {certificate: ../certs/node-%d.crt, key: ../certs/node-%d.key, ca: ../certs/ca.crt}\n";
   private static final String TRACE = "trace: {file: trace.jsonl}\n";
+  private static final String LISTEN = "listen: ";
 
   private final DataDirectory directory;
   private final boolean traced;
   private final boolean isProtected;
+  private final boolean listensEverywhere;
 
   DataDirectorySetup(DataDirectory directory) {
-    this(directory, false, true);
+    this(directory, false, true, false);
   }
 
   /// @param traced whether the nodes are to record what they apply
   /// @param isProtected whether nodes and clients use certificates
-  DataDirectorySetup(DataDirectory directory, boolean traced, boolean isProtected) {
+  /// @param listensEverywhere whether clients reach the nodes at all addresses of the machine
+  DataDirectorySetup(
+      DataDirectory directory, boolean traced, boolean isProtected, boolean listensEverywhere) {
     this.directory = directory;
     this.traced = traced;
     this.isProtected = isProtected;
+    this.listensEverywhere = listensEverywhere;
   }
 
   /// Deletes everything `up` has kept in the directory, if it has made it.
@@ -93,6 +99,11 @@ final class DataDirectorySetup {
     return Files.readString(directory.config("node-1")).contains(TRACE);
   }
 
+  /// Whether the nodes were last started at all addresses of the machine.
+  boolean wasListeningEverywhere() throws IOException {
+    return Files.readString(directory.config("node-1")).contains(LISTEN);
+  }
+
   Path exampleZone() {
     return directory.path().resolve(ZONE_FILE);
   }
@@ -136,8 +147,21 @@ final class DataDirectorySetup {
           config,
           config(ports, node, !marker.initialised(), isProtected)
               + (isProtected ? TLS.formatted(node, node) : "")
+              + (listensEverywhere ? wildcards(ports, node) : "")
               + (traced ? TRACE : ""));
     }
+  }
+
+  /// Replication stays on the loopback address, because only the other nodes use it.
+  private static String wildcards(Ports ports, int node) {
+    return LISTEN
+        + "{grpc: '%s', dns: '%s', http: '%s'}\n"
+            .formatted(
+                wildcard(ports.grpc(node)), wildcard(ports.dns(node)), wildcard(ports.http(node)));
+  }
+
+  private static String wildcard(String address) {
+    return "0.0.0.0:" + HostPort.parse(address).port();
   }
 
   private static String config(Ports ports, int self, boolean initialise, boolean isProtected) {

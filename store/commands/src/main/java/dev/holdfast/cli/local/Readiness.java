@@ -1,22 +1,16 @@
 package dev.holdfast.cli.local;
 
+import dev.holdfast.cli.connect.ReadinessProbe;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.local.AgentStatus.Step;
 import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.cli.running.RunningProcess;
-import dev.holdfast.tls.ReloadingTls;
-import dev.holdfast.tls.TlsFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 
 /// Waits until the processes of a local cluster are ready, for as long as they make progress.
 final class Readiness {
@@ -38,13 +27,13 @@ final class Readiness {
   /// How often a line is printed where there is no terminal to show progress.
   private static final Duration LINE_INTERVAL = Duration.ofSeconds(15);
 
-  private static final int ANSWER_TIMEOUT_MILLIS = 20_000;
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
   private static final int LOG_LINES = 5;
 
   private final DataDirectory directory;
   private final Ports ports;
   private final LocalCluster cluster;
-  private final Optional<SSLSocketFactory> tls;
+  private final ReadinessProbe probe;
   private final int toleratedFailures;
   private final Progress progress;
   private final Set<String> missing = new TreeSet<>();
@@ -76,18 +65,8 @@ final class Readiness {
     this.ports = ports;
     this.cluster = cluster;
     this.toleratedFailures = toleratedFailures;
-    this.tls = cluster.credentials(LocalCertificates.OPERATOR).tls().map(Readiness::sockets);
-  }
-
-  private static SSLSocketFactory sockets(TlsFiles files) {
-    try (ReloadingTls own = ReloadingTls.open(files)) {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          new KeyManager[] {own.keyManager()}, new TrustManager[] {own.trustManager()}, null);
-      return context.getSocketFactory();
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("this Java platform has no TLS", impossible);
-    }
+    this.probe =
+        new ReadinessProbe(cluster.credentials(LocalCertificates.OPERATOR).tls(), ANSWER_TIMEOUT);
   }
 
   void awaitNodes() throws InterruptedException, IOException {
@@ -194,24 +173,9 @@ final class Readiness {
   /// The reason the node gives for not being ready; empty if it is ready.
   private Optional<Obstacle> obstacle(int node) {
     try {
-      String scheme = tls.isPresent() ? "https" : "http";
-      HttpURLConnection page =
-          (HttpURLConnection)
-              URI.create("%s://%s/readyz".formatted(scheme, ports.http(node)))
-                  .toURL()
-                  .openConnection();
-      if (page instanceof HttpsURLConnection secured) {
-        tls.ifPresent(secured::setSSLSocketFactory);
-      }
-      page.setConnectTimeout(ANSWER_TIMEOUT_MILLIS);
-      page.setReadTimeout(ANSWER_TIMEOUT_MILLIS);
-      if (page.getResponseCode() == HttpURLConnection.HTTP_OK) {
-        return Optional.empty();
-      }
-      try (InputStream body = page.getErrorStream()) {
-        String reason = new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
-        return Optional.of(new Obstacle("answers", reason));
-      }
+      return probe
+          .whyNotReady(ports.http(node), ReadinessProbe.Service.ALL)
+          .map(reason -> new Obstacle("answers", reason));
     } catch (IOException silent) {
       return Optional.of(new Obstacle("silent", "it does not answer yet"));
     }

@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
       "  holdfast up --data other-data --base-port 8200",
       "  holdfast up --fresh",
       "  holdfast up --trace",
+      "  holdfast up --listen-all",
       "  holdfast up --insecure"
     })
 public final class Up implements Callable<Integer> {
@@ -88,10 +89,25 @@ public final class Up implements Callable<Integer> {
               + " cluster's ports on this machine may do anything.")
   private boolean insecure;
 
+  @Option(
+      names = "--listen-all",
+      description = {
+        "Accept gRPC, DNS and HTTP at all IPv4 addresses of this machine, as the published ports of"
+            + " a container need. The nodes still advertise 127.0.0.1, so publish each port there"
+            + " under its own number.",
+        "Default: only at 127.0.0.1."
+      })
+  private boolean listensEverywhere;
+
   @Override
   public Integer call() throws Exception {
+    if (listensEverywhere && insecure) {
+      throw CommandException.usage(
+          "--listen-all with --insecure would let other machines change the records. Leave out one of them.");
+    }
     DataDirectory directory = DataDirectory.of(data);
-    DataDirectorySetup setup = new DataDirectorySetup(directory, traced, !insecure);
+    DataDirectorySetup setup =
+        new DataDirectorySetup(directory, traced, !insecure, listensEverywhere);
     setup.refuseForeign();
     if (fresh && !spec.commandLine().getParseResult().hasMatchedOption("--data")) {
       setup.refuseDeleting(Path.of("").toAbsolutePath());
@@ -177,6 +193,9 @@ public final class Up implements Callable<Integer> {
     }
     if (traced && !setup.wasTraced()) {
       throw runsAlready(directory, "it was started without --trace");
+    }
+    if (listensEverywhere && !setup.wasListeningEverywhere()) {
+      throw runsAlready(directory, "it was started without --listen-all");
     }
     Ports ports = new Ports(setup.basePort(basePort, false));
     new BackgroundWarmUp(directory).startIfWanted(spec.commandLine().getErr());

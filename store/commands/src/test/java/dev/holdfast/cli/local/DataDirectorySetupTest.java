@@ -40,6 +40,22 @@ class DataDirectorySetupTest {
   }
 
   @Test
+  void onlyThePortsForClientsListenEverywhereAndOnlyForOneStart() throws IOException {
+    new DataDirectorySetup(directory, false, true, true).prepare(new Ports(8200));
+    NodeConfig config = NodeConfig.load(directory.config("node-2"));
+    assertThat(config.listen().grpc()).singleElement().hasToString("0.0.0.0:8202");
+    assertThat(config.listen().dns()).singleElement().hasToString("0.0.0.0:8212");
+    assertThat(config.listen().http()).singleElement().hasToString("0.0.0.0:8222");
+    assertThat(config.listen().raft()).isEmpty();
+    assertThat(config.self().grpc()).hasToString("127.0.0.1:8202");
+    assertThat(setup.wasListeningEverywhere()).isTrue();
+
+    setup.prepare(new Ports(8200));
+    assertThat(NodeConfig.load(directory.config("node-2")).listen().grpc()).isEmpty();
+    assertThat(setup.wasListeningEverywhere()).isFalse();
+  }
+
+  @Test
   void theExamplePlanFitsTheExampleZone() throws IOException {
     setup.prepare(new Ports(7200));
     var zone = ZoneFileReader.read(setup.exampleZone());
