@@ -388,9 +388,38 @@
                 <configuration>
                   <executable>${project.basedir}/src/main/distribution/make-archives.sh</executable>
                   <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}</argument>
                     <argument>${project.build.directory}</argument>
                     <argument>${project.version}</argument>
                   </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Lists the libraries of the distribution in target/bom.json, for .ci/make-release. -->
+      <id>sbom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <phase>prepare-package</phase>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <skipAttach>true</skipAttach>
                 </configuration>
               </execution>
             </executions>

@@ -29,8 +29,8 @@ make_package() { # distribution, architecture, sentence on Java, further line of
   put /lib/systemd/system "$sources"/*.service "$sources"/*.timer
   put /usr/share/holdfast/etc "$sources"/etc/*
   put /usr/share/holdfast/monitoring "$root"/docs/monitoring/*
-  put /usr/share/doc/holdfast "$root"/docs/*.md "$root/CHANGELOG.md" "$root/LICENSE"
-  for kind in tasks explanations reference; do put /usr/share/doc/holdfast/$kind "$root"/docs/$kind/*.md; done
+  mkdir "$work/usr/share/doc"
+  cp -Rp "$target/manual" "$work/usr/share/doc/holdfast"
 
   put /DEBIAN "$sources"/control/p*
   size=$(du -sk --exclude=DEBIAN "$work")
@@ -44,6 +44,7 @@ make_package() { # distribution, architecture, sentence on Java, further line of
 }
 
 version=$3
+"$root/store/cli/src/main/distribution/copy-manual.sh" "$root" "$target/manual"
 # Scripts find a package by a pattern, which must not match one of an earlier version.
 rm -f "$target"/holdfast_*.deb
 make_package holdfast all 'Needs Java 25.' 'Recommends: openjdk-25-jre-headless | temurin-25-jre | temurin-25-jdk'

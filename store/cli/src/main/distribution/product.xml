@@ -22,6 +22,9 @@
     <file>
       <source>${maven.multiModuleProjectDirectory}/LICENSE</source>
     </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/THIRD-PARTY-NOTICES.md</source>
+    </file>
   </files>
 
   <fileSets>
