@@ -20,8 +20,10 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rules;
@@ -42,6 +44,8 @@ import dev.holdfast.v1.DrainServiceGrpc;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.ExplainRequest;
+import dev.holdfast.v1.ExplainServiceGrpc;
 import dev.holdfast.v1.FindSourceRequest;
 import dev.holdfast.v1.ForgetSourceRequest;
 import dev.holdfast.v1.GetOverviewRequest;
@@ -55,6 +59,7 @@ import dev.holdfast.v1.ListHeadsResponse;
 import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PageRequest;
+import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.PlannerServiceGrpc;
@@ -62,7 +67,9 @@ import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SampledFiles;
+import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.SourceHead;
+import dev.holdfast.v1.StageRecordSetsRequest;
 import dev.holdfast.v1.VersionOffer;
 import dev.holdfast.v1.ZoneVersion;
 import java.time.Duration;
@@ -228,6 +235,9 @@ class SourcesTest {
 
     allowRetiring();
     assertThat(causes()).containsExactly(DRIFT_CAUSE_RETIRING, DRIFT_CAUSE_WAITING_FOR_ENACTOR);
+    assertThat(explanation("a.example."))
+        .contains("has left the plan files", "next: " + entries().getFirst().getNextStep())
+        .doesNotContain("records delete");
 
     one.planner().enactAll(plan);
     await()
@@ -240,6 +250,104 @@ class SourcesTest {
     assertThat(last.contents().isEmpty()).isTrue();
     assertThat(last.endpoint().orElseThrow().live().change().reason())
         .contains("commit bbbbbbbb by Ada");
+  }
+
+  /// Format 7 has neither sources nor rejected values.
+  @Test
+  void aRollBackOfRelease030IsARollBackInEveryView() {
+    Rules newest = state().rules();
+    one.replica().continueFrom(state().with(Rules.of(7)));
+    enactAsOldPlanner("a.example.", 2);
+    change(
+        new Command.RollBack(
+            new Command.Selection.LiveFrom(enactAsOldPlanner("a.example.", 3)),
+            new Command.Destination.Previous(),
+            List.of(),
+            false,
+            Optional.empty()));
+    one.replica().continueFrom(state().with(newest));
+    var report =
+        ReportPlannerRequest.newBuilder()
+            .setPlanner("p1")
+            .setKnowsSources(true)
+            .addZones(ReportedZone.newBuilder().setName(ZONE));
+    report
+        .addDriftsBuilder()
+        .setName("a.example.")
+        .setCause(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND);
+    PlannerServiceGrpc.newBlockingStub(one.node().channel()).reportPlanner(report.build());
+    assertThat(causes()).containsExactly(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND);
+
+    dns.offer("p1", "a", files(ZONE, 1).addAllAdded(NAMES));
+
+    assertThat(heads(dns))
+        .extracting(SourceHead::getState)
+        .containsExactly(HeadState.HEAD_STATE_ROLLED_BACK);
+    assertThat(entries())
+        .extracting(DriftEntry::getName, DriftEntry::getCause, DriftEntry::getDetail)
+        .containsExactly(
+            tuple(
+                "a.example.",
+                DriftCause.DRIFT_CAUSE_ROLLED_BACK,
+                "The name differs from its files after a rollback by tester"));
+    String giveBack = "holdfast records give-back a.example.";
+    assertThat(explanation("a.example."))
+        .contains(
+            "!rejected: The plan file has A 192.0.2.3 (TTL 60), but a.example. was rolled back by tester at T.",
+            giveBack)
+        .doesNotContain("manually");
+    assertThat(overview())
+        .contains("A rollback holds back the plan files at 1 name", giveBack)
+        .doesNotContain("manually");
+
+    change(new Command.GiveBack(List.of(DomainName.of("a.example."))));
+    assertThat(heads(dns))
+        .extracting(SourceHead::getState)
+        .doesNotContain(HeadState.HEAD_STATE_ROLLED_BACK);
+    assertThat(causes()).doesNotContain(DriftCause.DRIFT_CAUSE_ROLLED_BACK);
+    assertThat(explanation("a.example.") + overview())
+        .doesNotContain("was rolled back", "rollback holds");
+  }
+
+  private long enactAsOldPlanner(String name, int host) {
+    long now = state().revision();
+    change(
+        new Command.OpenPlan(
+            Optional.of(
+                new PlanOrigin(
+                    PlanOrigin.Source.FILES, "old", new FilesVersion(now, now), true, true))));
+    long plan = state().lastGeneration();
+    var staged =
+        one.planner()
+            .stage(
+                StageRecordSetsRequest.newBuilder()
+                    .setGeneration(plan)
+                    .addEndpoints(address(name, "192.0.2." + host))
+                    .build());
+    PlanServiceGrpc.newBlockingStub(one.node().channel())
+        .sealPlan(
+            SealPlanRequest.newBuilder()
+                .setGeneration(plan)
+                .setDigest(staged.getStagedDigest())
+                .setEndpointCount(1)
+                .setRecordSetCount(1)
+                .build());
+    one.planner().enactAll(plan);
+    return plan;
+  }
+
+  @Test
+  void theLastReportOfASilentPlannerCountsInDriftAndExplanationsUntilAnotherReports() {
+    report("p1", "line 3 is wrong", true);
+    pass(10);
+
+    assertThat(entries()).singleElement().matches(DriftEntry::getPlannerSilent);
+    assertThat(explanation("a.example."))
+        .contains("when it last reported (error in a file): line 3 is wrong");
+
+    report("p2", "", true);
+    assertThat(entries()).isEmpty();
+    assertThat(explanation("a.example.")).doesNotContain("line 3");
   }
 
   @Test
@@ -639,6 +747,12 @@ class SourcesTest {
                 .setKnowsSources(knowsSources)
                 .addZones(ReportedZone.newBuilder().setName(ZONE).setProblem(problem))
                 .build());
+  }
+
+  private String explanation(String name) {
+    return ExplainTest.text(
+        ExplainServiceGrpc.newBlockingStub(one.node().channel())
+            .explain(ExplainRequest.newBuilder().setName(name).build()));
   }
 
   private String overview() {

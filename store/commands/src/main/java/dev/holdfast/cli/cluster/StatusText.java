@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.drift.DriftText;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.FailedEntry;
 import dev.holdfast.v1.FreezeInForce;
@@ -175,8 +176,7 @@ final class StatusText {
   private static String storeFreeze(StatusResponse status) {
     FreezeInForce freeze = status.getStoreFreeze();
     return status.hasStoreFreeze()
-        ? "THE STORE IS FROZEN by %s since %s: %s%nNothing that is live changes until 'holdfast unfreeze --store'.%n%n"
-            .formatted(freeze.getFrozenBy(), Times.print(freeze.getFrozenAt()), freeze.getReason())
+        ? FreezeText.banner(freeze, Times.print(freeze.getFrozenAt()))
         : "";
   }
 

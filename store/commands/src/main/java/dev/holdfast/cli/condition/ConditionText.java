@@ -3,6 +3,7 @@ package dev.holdfast.cli.condition;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.server.translation.Advice;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionKind;
 import dev.holdfast.v1.DriftSummary;
@@ -169,7 +170,7 @@ public final class ConditionText {
     return switch (name.getObstacle()) {
       case CONDITION_OBSTACLE_UNSPECIFIED -> "-";
       case CONDITION_OBSTACLE_REFRESH_DUE -> "about to change";
-      case CONDITION_OBSTACLE_FROZEN -> "frozen";
+      case CONDITION_OBSTACLE_FROZEN -> FreezeText.FROZEN;
       case CONDITION_OBSTACLE_GUARD -> "guard " + name.getRule();
       case CONDITION_OBSTACLE_POLICY -> "too few are healthy";
       case CONDITION_OBSTACLE_LAST_VALUE -> "no healthy replacement";

@@ -5,6 +5,7 @@ import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.v1.DrainInForce;
@@ -168,7 +169,7 @@ public final class DrainText {
       case DRAIN_CAUSE_LAST_HEALTHY_ADDRESS -> "last healthy address";
       case DRAIN_CAUSE_WAITING_FOR_REFRESH -> "waiting for the store";
       case DRAIN_CAUSE_GUARD -> "guard";
-      case DRAIN_CAUSE_FROZEN -> "frozen";
+      case DRAIN_CAUSE_FROZEN -> FreezeText.FROZEN;
       case DRAIN_CAUSE_CHANGED_BY_HAND -> "changed manually";
       case DRAIN_CAUSE_NO_PLANNER -> "no planner";
       case DRAIN_CAUSE_NOT_PLANNED -> "not planned";
@@ -191,7 +192,7 @@ public final class DrainText {
       case DRAIN_CAUSE_WAITING_FOR_REFRESH -> "If this lasts, read the log of the leader.";
       case DRAIN_CAUSE_GUARD ->
           "'holdfast guards show NAME' shows the limit. The drain continues when the guard allows it.";
-      case DRAIN_CAUSE_FROZEN -> "The drain continues after 'holdfast unfreeze'.";
+      case DRAIN_CAUSE_FROZEN -> FreezeText.DRAIN_WAITS;
       case DRAIN_CAUSE_CHANGED_BY_HAND ->
           "Remove the address with 'holdfast records put', or run 'holdfast records give-back NAME'.";
       case DRAIN_CAUSE_NO_PLANNER ->

@@ -8,7 +8,7 @@ import dev.holdfast.cli.drain.DrainWait;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.UnreachableException;
-import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.HeadState;
@@ -142,7 +142,7 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
             head.getZone(),
             head.getSource(),
             pending.getReached() || head.getState() == HeadState.HEAD_STATE_NOT_OFFERED
-                ? DriftMessages.text(head.getState())
+                ? ReasonText.why(head.getState())
                 : "still at " + SourceText.of(head.getVersion()));
   }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.source.Checkout;
@@ -57,7 +58,7 @@ public final class DriftText {
   private static String cause(DriftCount drift) {
     return "%s: %d, %ssince %s"
         .formatted(
-            DriftMessages.why(drift.getCause()),
+            ReasonText.why(drift.getCause()),
             drift.getCount(),
             drift.getCount() == 1 ? "" : "the oldest ",
             Times.print(drift.getSince()));
@@ -126,7 +127,7 @@ public final class DriftText {
       table.row(
           (entry.getWholeZone() ? "zone " : "") + entry.getName(),
           Times.print(entry.getSince()),
-          DriftMessages.why(entry.getCause()),
+          ReasonText.why(entry.getCause()),
           entry.getGeneration() == 0 ? "-" : entry.getGeneration(),
           orDash(entry.getPlanner()) + (entry.getPlannerSilent() ? " (silent)" : ""),
           orDash(entry.getDetail()));
@@ -139,8 +140,8 @@ public final class DriftText {
     Map<String, DriftEntry> firstByStep = new LinkedHashMap<>();
     entries.forEach(entry -> firstByStep.putIfAbsent(entry.getNextStep(), entry));
     return firstByStep.values().stream()
-        .map(entry ->
-            "  %s: %s".formatted(DriftMessages.why(entry.getCause()), Advice.forDrift(entry)))
+        .map(
+            entry -> "  %s: %s".formatted(ReasonText.why(entry.getCause()), Advice.forDrift(entry)))
         .collect(Collectors.joining("\n", "Next steps:\n", ""));
   }
 

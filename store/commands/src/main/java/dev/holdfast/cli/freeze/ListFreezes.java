@@ -10,6 +10,7 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.ListFreezesResponse;
@@ -84,7 +85,7 @@ public final class ListFreezes extends ClusterCommand {
             subject(freeze),
             Times.print(freeze.getFrozenAt()),
             freeze.getFrozenBy(),
-            freeze.getOnlyPlans() ? "plans" : "all changes",
+            FreezeText.stops(freeze.getOnlyPlans()),
             freeze.getReason()));
     return table.toString();
   }

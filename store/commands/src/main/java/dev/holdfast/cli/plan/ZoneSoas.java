@@ -9,6 +9,7 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.source.FileSoa;
 import dev.holdfast.v1.ListHeadsRequest;
@@ -69,7 +70,7 @@ final class ZoneSoas {
                 ? behind(name, live, file)
                 : SoaTexts.notEdited(name, planned.fields(), file.fields());
       } else if (zone.hasFreeze() && !planned.equals(live)) {
-        remark = "The SOA would wait for the end of the zone's freeze.";
+        remark = FreezeText.SOA_WOULD_WAIT;
       }
       if (!planned.equals(live) || !remark.isEmpty()) {
         Serial serial =

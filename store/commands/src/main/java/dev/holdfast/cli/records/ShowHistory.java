@@ -16,6 +16,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.contract.JournalOrder;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.GetHistoryRequest;
@@ -193,14 +194,6 @@ final class ShowHistory extends ClusterCommand {
   }
 
   private static String frozen(FreezeInForce freeze) {
-    String what =
-        switch (freeze.getSubjectCase()) {
-          case STORE -> "The store is frozen";
-          case ZONE -> "Zone %s is frozen".formatted(freeze.getZone());
-          case ENDPOINT, SUBJECT_NOT_SET -> "It is frozen";
-        };
-    return "%s by %s since %s: %s"
-        .formatted(
-            what, freeze.getFrozenBy(), Times.print(freeze.getFrozenAt()), freeze.getReason());
+    return FreezeText.inForce(freeze, Times.print(freeze.getFrozenAt()));
   }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.PendingPlan;
@@ -138,9 +139,10 @@ final class RollOutText {
       lines.add(
           line(
               "Still new",
-              "%s, because of a freeze, never-empty or dead earlier backends: %s%s"
+              "%s, %s: %s%s"
                   .formatted(
                       names(rollOut.getLiveCount()),
+                      FreezeText.NOT_RESTORED,
                       String.join(", ", rollOut.getNotRestoredList()),
                       rollOut.getLiveCount() > rollOut.getNotRestoredCount() ? ", ..." : "")));
       lines.add(

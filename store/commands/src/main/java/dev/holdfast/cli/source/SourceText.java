@@ -6,7 +6,7 @@ import dev.holdfast.cli.console.Times;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.HeadMessages;
 import dev.holdfast.mapping.VersionMessages;
-import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.v1.PlanFiles;
@@ -50,7 +50,7 @@ public final class SourceText {
           head.getSource(),
           head.getZone().isEmpty() ? "-" : head.getZone(),
           head.getNameCount(),
-          DriftMessages.text(head.getState()),
+          ReasonText.why(head.getState()),
           Times.print(head.getAcceptedAt()),
           head.hasVersion() ? of(head.getVersion()) : "-");
       head.getCopiesList().stream()

@@ -2,7 +2,6 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.drain.Drain;
-import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.protocol.refresh.Conditions;
@@ -12,6 +11,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Fact;
@@ -40,17 +40,13 @@ public final class DrainCauses {
     }
 
     public static Finding frozen(Freeze freeze) {
-      return of(DrainCause.DRAIN_CAUSE_FROZEN, () -> by(freeze.by()));
+      return of(DrainCause.DRAIN_CAUSE_FROZEN, () -> Phrases.byWhom(freeze.by()));
     }
 
     public static Finding changedByHand(NameState name) {
       return of(
           DrainCause.DRAIN_CAUSE_CHANGED_BY_HAND,
-          () -> by(name.endpoint().orElseThrow().lastEdit().change()));
-    }
-
-    private static String by(Change change) {
-      return "by " + change.author() + (change.reason().isEmpty() ? "" : ": " + change.reason());
+          () -> Phrases.byWhom(name.endpoint().orElseThrow().lastEdit().change()));
     }
 
     boolean isPending() {

@@ -4,29 +4,26 @@ import dev.holdfast.access.Area;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.TimeMessages;
-import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
-import dev.holdfast.rejection.Rejection;
-import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.NameRange.Group;
+import dev.holdfast.server.reason.Reason;
+import dev.holdfast.server.reason.ReasonText;
+import dev.holdfast.server.reason.Reasons;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.server.translation.plan.DriftMessages;
-import dev.holdfast.server.translation.plan.RetirementMessages;
 import dev.holdfast.server.translation.refusal.NeededOverrides;
 import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
@@ -48,11 +45,10 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -69,6 +65,14 @@ public final class DriftScan {
 
   /// All planners of one response together list this many zones by name.
   private static final int LISTED_ZONES = 10_000;
+
+  /// The causes of single names that keep a head from being fully applied, besides waiting plans.
+  private static final Set<DriftCause> KEEP_FILES_FROM_GOING_LIVE =
+      Set.of(
+          DriftCause.DRIFT_CAUSE_ROLLED_BACK,
+          DriftCause.DRIFT_CAUSE_NEWER_FILES,
+          DriftCause.DRIFT_CAUSE_FILE_ERROR,
+          DriftCause.DRIFT_CAUSE_NOT_PROPOSED);
 
   private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
   private static final Comparator<Entry> OLDEST_FIRST =
@@ -144,19 +148,13 @@ public final class DriftScan {
     }
   }
 
-  record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
-      implements Entry {}
+  /// A name or zone that drifts for a reason other than a waiting plan.
+  record Found(Key key, Instant since, Reason reason) implements Entry {
 
-  /// A freeze or a guard keeps the answer from following health checks and drains.
-  private record Held(Key key, Instant since, NameCondition condition) implements Entry {}
-
-  /// @param planner of an earlier release that lists the name, if no source has marked it
-  private record Orphaned(
-      Key key, Instant since, OrphanScan.Fate fate, String planner, String source)
-      implements Entry {}
-
-  /// A rejection outlasts its plan, and needs no planner to report it.
-  record RolledBack(Key key, Instant since, List<Rejection> rejections) implements Entry {}
+    Found(DomainName owner, Instant since, Reason reason) {
+      this(Key.of(owner), since, reason);
+    }
+  }
 
   private record OfSource(Key key, Instant since, SourceDrift.Finding finding) implements Entry {
     OfSource(SourceDrift.Finding finding) {
@@ -181,8 +179,8 @@ public final class DriftScan {
   /// The entries that the index does not have, in their order.
   private final List<Entry> added = new ArrayList<>();
 
-  /// The names at which an added entry takes the place of the indexed one.
-  private final NavigableSet<DomainName> replaced = new TreeSet<>();
+  /// The added entries that take the place of indexed ones, by their names.
+  private final NavigableMap<DomainName, Entry> replaced = new TreeMap<>();
 
   private long unlistedOrphans;
 
@@ -202,7 +200,7 @@ public final class DriftScan {
         new PlanTrials(ranges, plan -> ranges.partsOf(plan).map(NameRange.OfPlan::own).toList());
     this.heads = new HeadScan(ranges, zone);
     List<Entry> found = new ArrayList<>();
-    state.planners().byKey().forEach((planner, status) -> addFileErrors(planner, status, found));
+    addBrokenFiles(found);
     addOrphans(found);
     state
         .sources()
@@ -214,8 +212,10 @@ public final class DriftScan {
         .forEach((owner, since) -> {
           if (isWanted(owner)) {
             found.add(
-                new Held(
-                    Key.of(owner), earlier(this.now, since), conditions.abnormal().get(owner)));
+                new Found(
+                    owner,
+                    earlier(this.now, since),
+                    new Reason.HeldAnswer(conditions.abnormal().get(owner))));
           }
         });
     oneForEachKey(found).forEach(this::addIfPreferred);
@@ -246,7 +246,7 @@ public final class DriftScan {
       added.add(entry);
     } else if (PREFERRED_FIRST.compare(entry, indexed.getFirst()) < 0) {
       added.add(entry);
-      replaced.add(entry.name());
+      replaced.put(entry.name(), entry);
     }
   }
 
@@ -285,21 +285,10 @@ public final class DriftScan {
     }
     return all.stream()
         .filter(entry ->
-            switch (entry) {
-              case Planned _, Reported _, RolledBack _ ->
-                  entry.key().isZone()
-                      || (isWanted(entry.name()) && !replaced.contains(entry.name()));
-              case Held _, Orphaned _, OfSource _ -> true;
-            });
-  }
-
-  private static String detail(List<Rejection> rejections) {
-    Change by = rejections.getLast().by();
-    return "%s is rejected after a rollback by %s%s"
-        .formatted(
-            DriftMessages.rejected(rejections),
-            by.author(),
-            by.reason().isEmpty() ? "" : ": " + by.reason());
+            entry.key().isZone()
+                || (isWanted(entry.name())
+                    && (!replaced.containsKey(entry.name())
+                        || replaced.get(entry.name()).equals(entry))));
   }
 
   /// Whether the entry of one of its names shows why a head is not fully applied.
@@ -308,16 +297,7 @@ public final class DriftScan {
         .takeWhile(entry -> entry.name().isWithin(stored.zone()))
         .filter(entry -> !entry.key().isZone() && stored.hasOrHad(entry.key().name()))
         .anyMatch(entry ->
-            switch (entry) {
-              case Planned _, RolledBack _ -> true;
-              case Reported reported ->
-                  switch (reported.drift().cause()) {
-                    case NEWER_FILES, FILE_ERROR, NOT_PROPOSED -> true;
-                    case CHANGED_BY_HAND -> stored.rolledBack().containsKey(entry.key().name());
-                    case HEALTH_UNKNOWN, REMOVAL_LIMITED, LOOKUP_FAILED -> false;
-                  };
-              case Held _, Orphaned _, OfSource _ -> false;
-            });
+            entry instanceof Planned || KEEP_FILES_FROM_GOING_LIVE.contains(untriedCause(entry)));
   }
 
   /// A name that has moved to the files of another source is no drift.
@@ -327,12 +307,15 @@ public final class DriftScan {
         .forEach((owner, fate) -> {
           if (isWanted(owner)
               && !fate.equals(new OrphanScan.Fate.Kept(OrphanScan.Reason.OTHER_SOURCE))) {
-            found.add(
-                new Orphaned(
-                    Key.of(owner), stored.marks().get(owner).at(), fate, "", stored.source()));
+            found.add(orphan(owner, stored.source(), "", stored.marks().get(owner).at(), fate));
           }
         });
     unlistedOrphans += Math.max(0, stored.marks().size() - Orphans.MAX_LISTED);
+  }
+
+  private static Entry orphan(
+      DomainName owner, String source, String planner, Instant since, OrphanScan.Fate fate) {
+    return new Found(owner, since, new Reason.LeftFiles(source, planner, since, Optional.of(fate)));
   }
 
   /// The name of the planner, if the entry is about files that cannot become the head.
@@ -350,12 +333,29 @@ public final class DriftScan {
   private static int rank(Entry entry) {
     return switch (entry) {
       case Planned _ -> 0;
-      case Held _ -> 1;
-      case Orphaned _, OfSource _ -> 2;
-      case RolledBack _ -> 3;
-      case Reported reported when reported.isSilent() -> 6;
-      case Reported reported ->
-          switch (reported.drift().cause()) {
+      case OfSource _ -> 2;
+      case Found found -> rank(found.reason());
+    };
+  }
+
+  private static int rank(Reason reason) {
+    return switch (reason) {
+      case Reason.NoZone _,
+          Reason.Frozen _,
+          Reason.RollOutAborted _,
+          Reason.RollOutRunning _,
+          Reason.WaitingPlan _,
+          Reason.CoveredPlan _,
+          Reason.Refused _ ->
+          0;
+      case Reason.HeldAnswer _ -> 1;
+      case Reason.LeftFiles _ -> 2;
+      case Reason.Rejected _, Reason.RolledBack _ -> 3;
+      case Reason.ChangedManually _ -> 4;
+      case Reason.BrokenFile file -> rank(file.report());
+      case Reason.Reported report when report.isSilent() -> 6;
+      case Reason.Reported report ->
+          switch (report.drift().cause()) {
             case NEWER_FILES -> 5;
             case CHANGED_BY_HAND -> 4;
             case HEALTH_UNKNOWN, REMOVAL_LIMITED, FILE_ERROR, NOT_PROPOSED, LOOKUP_FAILED -> 2;
@@ -367,28 +367,19 @@ public final class DriftScan {
     return other.isBefore(one) ? other : one;
   }
 
-  private void addFileErrors(String planner, PlannerStatus status, List<Entry> found) {
-    boolean isSilent = status.isSilent(now);
-    // The survey of the whole store also shows what a planner wants outside its role, so that
-    // somebody notices.
-    Optional<PlannerScope> scope = zone.map(_ -> PlannerScope.of(state, planner));
-    status
-        .zones()
-        .forEach((apex, files) -> {
-          if (!files.problem().isEmpty()
-              && zone.map(apex::equals).orElse(true)
-              && scope.map(it -> it.reaches(apex)).orElse(true)
-              && !(isSilent && hasReportingPlanner(state, apex))) {
-            Drift drift = new Drift(Drift.Cause.FILE_ERROR, files.problem());
-            found.add(
-                new Reported(
-                    new Key(apex, true, "error " + files.problem()),
-                    files.since(),
-                    drift,
-                    planner,
-                    isSilent));
-          }
-        });
+  /// The scan of the whole store also shows what a planner wants outside its role, so that somebody
+  /// notices.
+  private void addBrokenFiles(List<Entry> found) {
+    for (Reason.BrokenFile file : new Reasons(state).brokenFiles()) {
+      Reason.Reported report = file.report();
+      if (zone.isEmpty() || (zone.get().equals(file.zone()) && report.isInRole())) {
+        found.add(
+            new Found(
+                new Key(file.zone(), true, "error " + report.drift().detail()),
+                report.since(),
+                file));
+      }
+    }
   }
 
   /// Planners with the same files have the same lists, of which one is enough.
@@ -411,21 +402,11 @@ public final class DriftScan {
                             .fates();
                     fates.forEach((owner, fate) ->
                         found.add(
-                            new Orphaned(
-                                Key.of(owner),
-                                list.find(owner).orElseThrow().since(),
-                                fate,
-                                planner,
-                                "")));
+                            orphan(
+                                owner, "", planner, list.find(owner).orElseThrow().since(), fate)));
                     unlistedOrphans += fates.size() == list.names().size() ? list.unlisted() : 0;
                   }
                 }));
-  }
-
-  /// The last report of a silent planner only counts for zones that have no other planner.
-  static boolean hasReportingPlanner(State state, DomainName apex) {
-    return PlannerScope.reportsOn(state, apex)
-        .anyMatch(it -> !it.getValue().isSilent(state.clock()));
   }
 
   private boolean isWanted(DomainName owner) {
@@ -504,43 +485,17 @@ public final class DriftScan {
             .setSince(TimeMessages.message(entry.since()))
             .setCause(cause)
             .setNextStep(
-                Advice.of(DriftMessages.nextStep(cause)).with("ZONE", zoneOf(entry, cause)).text());
+                Advice.of(ReasonText.nextStep(cause)).with("ZONE", zoneOf(entry, cause)).text());
     switch (entry) {
-      case Reported reported ->
-          message
-              .setDetail(reported.drift().detail())
-              .setPlanner(Reporter.of(reported.planner()).planner())
-              .setPlannerSilent(reported.isSilent());
-      case Orphaned orphan ->
-          message
-              .setDetail(RetirementMessages.text(orphan.fate(), state))
-              .setPlanner(Reporter.of(orphan.planner()).planner())
-              .setSource(orphan.source());
+      case Found found -> ReasonText.describe(found.reason(), state, message);
       case OfSource(_, _, SourceDrift.Finding finding) ->
           message
               .setDetail(finding.detail())
-              .setNextStep(finding.isOffBranch() ? DriftMessages.OFF_BRANCH : message.getNextStep())
+              .setNextStep(finding.isOffBranch() ? ReasonText.OFF_BRANCH : message.getNextStep())
               .setPlanner(Reporter.of(finding.planner()).planner())
               .setSource(finding.stored().source())
               .setGeneration(finding.generation());
-      case RolledBack back ->
-          message
-              .setRule(Rule.ROLLED_BACK)
-              .setGeneration(back.rejections().getLast().plan())
-              .setDetail(detail(back.rejections()));
       case Planned planned -> explain(planned, message);
-      case Held held ->
-          message
-              .setRule(held.condition().guard())
-              .setNextStep(
-                  ConditionMessages.lacksPermissionToFailClosed(held.condition())
-                      ? ConditionMessages.nextStep(held.condition())
-                      : message.getNextStep() + ConditionMessages.pastGuard(held.condition()))
-              .setDetail(
-                  cause == DriftCause.DRIFT_CAUSE_FROZEN
-                      ? "a freeze keeps the answer from following health checks and drains"
-                      : "%s keeps the answer from following health checks and drains"
-                          .formatted(held.condition().guard()));
     }
     return message.build();
   }
@@ -561,7 +516,7 @@ public final class DriftScan {
     String instead =
         newest == plan.generation()
             ? ""
-            : "Plan %d, which no planner made, is newer and is enacted instead. ".formatted(newest);
+            : ReasonText.sentence(new Reason.CoveredPlan(plan.generation(), newest)) + " ";
     message
         .setGeneration(plan.generation())
         .setPlanner(plan.origin().planner())
@@ -601,17 +556,7 @@ public final class DriftScan {
   /// The cause as far as it is known without a dry run.
   static DriftCause untriedCause(Entry entry) {
     return switch (entry) {
-      case Reported reported -> PlannerMessages.message(reported.drift().cause());
-      case Held held ->
-          held.condition().obstacle() == NameCondition.Obstacle.FROZEN
-              ? DriftCause.DRIFT_CAUSE_FROZEN
-              : DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
-      case Orphaned orphan ->
-          orphan.fate() instanceof OrphanScan.Fate.Due
-                  || orphan.fate() instanceof OrphanScan.Fate.Waits
-              ? DriftCause.DRIFT_CAUSE_RETIRING
-              : DriftCause.DRIFT_CAUSE_NOT_IN_FILES;
-      case RolledBack _ -> DriftCause.DRIFT_CAUSE_ROLLED_BACK;
+      case Found found -> found.reason().cause();
       case OfSource ofSource -> ofSource.finding().cause();
       case Planned planned ->
           planned
@@ -624,25 +569,16 @@ public final class DriftScan {
 
   private DriftCause triedCause(Planned planned) {
     Optional<Refusal> refusal = trials.refusal(planned.waits().newest(), planned.listedAs());
-    if (refusal.filter(Refusal.Unchecked.class::isInstance).isPresent()) {
-      return DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
-    }
-    if (refusal.filter(Refusal.DeadAnswer.class::isInstance).isPresent()) {
-      return DriftCause.DRIFT_CAUSE_DEAD_ANSWER;
-    }
-    String rule = refusal.map(Refusal::rule).orElse("");
-    if (rule.equals(Rule.NAME_ORDER)) {
-      return DriftCause.DRIFT_CAUSE_NAME_ORDER;
-    }
-    // An atomic plan that is larger than the first stage never begins a rollout.
-    if (rule.equals(Rule.ATOMIC_PLAN)
-        || (rule.equals(RollOutPolicy.RULE)
-            && planned.waits().ofRollOut().isEmpty()
-            && ranges.plan(planned.waits().newest()).isAtomic())) {
-      return DriftCause.DRIFT_CAUSE_ATOMIC_PLAN;
-    }
-    if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
-      return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
+    if (refusal.isPresent()) {
+      DriftCause cause = new Reason.Refused(planned.waits().newest(), refusal.get()).cause();
+      if (cause != DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE) {
+        return cause;
+      }
+      // An atomic plan that is larger than the first stage never begins a rollout.
+      if (planned.waits().ofRollOut().isEmpty()
+          && ranges.plan(planned.waits().newest()).isAtomic()) {
+        return DriftCause.DRIFT_CAUSE_ATOMIC_PLAN;
+      }
     }
     if (refusal.isEmpty() && state.zones().contents(planned.listedAs()).isEmpty()) {
       // Most new names do not count for a stage.
@@ -725,11 +661,11 @@ public final class DriftScan {
     for (NameRange range : wantedRanges()) {
       for (Group<DriftCause, Entry> group : listing(range).groups()) {
         List<Entry> entries = wanted(group, scopes);
-        DomainName next = replaced.ceiling(group.lowest());
+        DomainName next = replaced.ceilingKey(group.lowest());
         groups.add(
             next == null || next.compareTo(group.highest()) > 0
                 ? entries
-                : entries.stream().filter(it -> !replaced.contains(it.name())).toList());
+                : entries.stream().filter(it -> !replaced.containsKey(it.name())).toList());
       }
     }
     groups.removeIf(List::isEmpty);

@@ -6,6 +6,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.DriftScan.Entry;
 import dev.holdfast.v1.DriftCause;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,8 +110,14 @@ public record NameRange(
     return plans.isEmpty() && !hasReports && rejected.isEmpty() && frozen.isEmpty();
   }
 
-  /// Whether a plan waits at `name`, on any side of a zone cut.
+  /// Whether a write at `name` makes the range stale. That is so if a plan waits there, on any side
+  /// of a zone cut, or if the range has read a rollback from the history of the name.
   boolean waitsAt(DomainName name) {
+    for (Group<NameRanges.RollBack, DomainName> group : rejected) {
+      if (group.key().plan() == 0 && Collections.binarySearch(group.items(), name) >= 0) {
+        return true;
+      }
+    }
     for (OfPlan plan : plans.values()) {
       List<DomainName> rest = from(name, plan.waiting(), it -> it);
       if (!rest.isEmpty() && rest.getFirst().plain().equals(name)) {

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 public final class NameRanges {
 
   /// The last rollback that has rejected values of `plan` at a name.
+  ///
+  /// @param plan 0 for a rollback that has rejected no value
+  /// @param by has no author if the history of the name has lost the rollback
   public record RollBack(long plan, Change by) {}
 
   /// The names with rejected values of one plan, and the last of their rollbacks.

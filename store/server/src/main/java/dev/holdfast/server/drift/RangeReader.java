@@ -1,22 +1,24 @@
 package dev.holdfast.server.drift;
 
-import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.access.Area;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rejection.Rejection;
-import dev.holdfast.rollout.RollOut;
 import dev.holdfast.server.drift.DriftScan.Entry;
+import dev.holdfast.server.drift.DriftScan.Found;
 import dev.holdfast.server.drift.DriftScan.Planned;
-import dev.holdfast.server.drift.DriftScan.Reported;
-import dev.holdfast.server.drift.DriftScan.RolledBack;
 import dev.holdfast.server.drift.DriftScan.Wait;
 import dev.holdfast.server.drift.NameRange.Group;
+import dev.holdfast.server.reason.Reason;
+import dev.holdfast.server.reason.Reason.Hold;
+import dev.holdfast.server.reason.Reasons;
+import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -39,8 +43,8 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
-/// Reads one [NameRange] from a state. [WaitingNames] must notice each change of anything that is
-/// read here.
+/// Reads one [NameRange] from a state, and groups the [Reason]s of its names. [WaitingNames] must
+/// notice each change of anything that the range keeps.
 final class RangeReader {
 
   /// A plan that can still go live at a name.
@@ -51,24 +55,42 @@ final class RangeReader {
     DomainName owner() {
       return name.owner();
     }
+
+    boolean is(Hold hold, Reason by) {
+      return by.holdOn(plan, name) == hold;
+    }
+
+    Optional<DriftCause> firstCause(Hold hold, List<Reason> reasons) {
+      for (Reason reason : reasons) {
+        if (is(hold, reason)) {
+          return Optional.of(reason.cause());
+        }
+      }
+      return Optional.empty();
+    }
   }
 
+  private static final BinaryOperator<Change> LATER =
+      BinaryOperator.maxBy(Comparator.comparingLong(Change::revision));
+
   private final State state;
+  private final Reasons reasons;
   private final DomainName start;
   private final Optional<DomainName> end;
   private final Map<Long, NameRange.OfPlan> plans = new HashMap<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Set<Entry> outsideRoles = new HashSet<>();
   private final Groups<Long, Entry> differing = new Groups<>();
+  private final Groups<NameRanges.RollBack, DomainName> rejected = new Groups<>();
+  private final Groups<Change, DomainName> frozen = new Groups<>();
   private final Set<DomainName> branches = new HashSet<>();
 
   /// Equal waits are stored once.
   private final Map<Wait, Wait> waits = new HashMap<>();
 
-  private boolean hasReports;
-
-  private RangeReader(State state, DomainName start, Optional<DomainName> end) {
+  private RangeReader(State state, Reasons reasons, DomainName start, Optional<DomainName> end) {
     this.state = state;
+    this.reasons = reasons;
     this.start = start;
     this.end = end;
   }
@@ -84,17 +106,18 @@ final class RangeReader {
       Optional<DomainName> end,
       int mostNames,
       IntConsumer counter) {
-    List<DomainName> names = new RangeReader(state, start, end).allNames(plans);
+    Reasons reasons = new Reasons(state);
+    List<DomainName> names = new RangeReader(state, reasons, start, end).allNames(plans);
     counter.accept(names.size());
     int count = Math.ceilDiv(names.size(), mostNames);
     List<NameRange> ranges = new ArrayList<>();
     DomainName from = start;
     for (long i = 1; i < count; i++) {
       DomainName to = names.get((int) (i * names.size() / count));
-      ranges.add(new RangeReader(state, from, Optional.of(to)).range(plans));
+      ranges.add(new RangeReader(state, reasons, from, Optional.of(to)).range(plans));
       from = to;
     }
-    ranges.add(new RangeReader(state, from, end).range(plans));
+    ranges.add(new RangeReader(state, reasons, from, end).range(plans));
     return ranges;
   }
 
@@ -102,10 +125,28 @@ final class RangeReader {
     List<DomainName> names = new ArrayList<>();
     BiConsumer<DomainName, Object> add = (owner, _) -> names.add(owner.plain());
     sealed.forEach(plan -> visit(plan.contents().endpoints().tailMap(start, true), add));
-    state.planners().byKey().values().forEach(it -> visit(it.names().tailMap(start, true), add));
-    visit(state.rejections().byName().tailMap(start, true), add);
-    visit(state.freezes().endpoints().tailMap(start, true), add);
+    visitListed(add);
     return names.stream().sorted().distinct().toList();
+  }
+
+  /// Visits the names that may have a reason to be in the range although no plan waits there.
+  private void visitListed(BiConsumer<DomainName, Object> visitor) {
+    state
+        .planners()
+        .byKey()
+        .values()
+        .forEach(it -> visit(it.names().tailMap(start, true), visitor));
+    visit(state.rejections().byName().tailMap(start, true), visitor);
+    visit(state.freezes().endpoints().tailMap(start, true), visitor);
+    BiConsumer<DomainName, Map<String, SourceZone>> ofZone =
+        (_, heads) ->
+            heads.values().forEach(it -> visit(it.rolledBack().tailMap(start, true), visitor));
+    var byZone = state.sources().byZone();
+    for (int labels = 0; labels < start.labelCount(); labels++) {
+      DomainName above = start.ancestor(labels);
+      ofZone.accept(above, byZone.getOrDefault(above, SortedTable.empty()));
+    }
+    visit(byZone.tailMap(start, true), ofZone);
   }
 
   private <V> void visit(Map<DomainName, V> fromStart, BiConsumer<DomainName, ? super V> visitor) {
@@ -118,13 +159,15 @@ final class RangeReader {
   }
 
   private NameRange range(List<Plan.Sealed> sealed) {
-    Set<Long> readPlans = addPlans(sealed);
-    state.planners().byKey().forEach(this::addReported);
-    var rejected = addRolledBack();
-    Groups<Change, DomainName> frozen = new Groups<>();
-    visit(
-        state.freezes().endpoints().tailMap(start, true),
-        (owner, by) -> frozen.add(by, apex(owner), owner));
+    SortedMap<DomainName, List<Waiting>> names = new TreeMap<>();
+    Set<Long> readPlans = addWaiting(sealed, names);
+    visitListed((owner, _) -> names.putIfAbsent(owner, List.of()));
+    NameLookup lookup = new NameLookup(state.zones());
+    names.forEach((owner, newestFirst) -> {
+      NameState found = newestFirst.isEmpty() ? lookup.at(owner) : newestFirst.getFirst().name();
+      // A report or a rejection can outlast the zone cut that is a part of its name.
+      addName(new NameState(owner, found.zone(), found.endpoint()), newestFirst);
+    });
     NameRange.Listing ofStore = listing(entries);
     NameRange.Listing ofZones =
         !outsideRoles.isEmpty() && entries.removeAll(outsideRoles) ? listing(entries) : ofStore;
@@ -135,17 +178,26 @@ final class RangeReader {
         ofStore,
         ofZones,
         differing.all(Entry::name),
-        rejected,
+        rejected.all(it -> it),
         frozen.all(it -> it),
-        hasReports,
+        hasReports(),
         Set.copyOf(branches));
   }
 
+  /// A report counts here even if no reason shows it, because one may do so later.
+  private boolean hasReports() {
+    return state.planners().byKey().values().stream()
+        .flatMap(it -> it.names().firstFrom(start, _ -> true).stream())
+        .anyMatch(it -> end.isEmpty() || it.getKey().compareTo(end.get()) < 0);
+  }
+
   /// Returns the generations of the plans that have a name in the range.
-  private Set<Long> addPlans(List<Plan.Sealed> sealed) {
+  ///
+  /// @param names gets the plans that wait at each name, the newest first
+  private Set<Long> addWaiting(List<Plan.Sealed> sealed, Map<DomainName, List<Waiting>> names) {
     Set<Long> read = new HashSet<>();
     NameLookup lookup = new NameLookup(state.zones());
-    List<Waiting> all = new ArrayList<>();
+
     for (Plan.Sealed plan : sealed) {
       BiPredicate<DomainName, NameState> differs = PlannedChange.exists(state, plan);
       visit(
@@ -155,22 +207,63 @@ final class RangeReader {
             NameState name = lookup.at(owner);
             if (Fence.admits(plan.generation(), name)) {
               of(plan).waiting().add(owner);
-              all.add(new Waiting(name, owner, plan, differs.test(owner, name)));
+              names
+                  .computeIfAbsent(name.owner(), _ -> new ArrayList<>(1))
+                  .add(new Waiting(name, owner, plan, differs.test(owner, name)));
             }
           });
     }
-    // The sort is stable, so the newest plan of each name stays first.
-    all.sort(Comparator.comparing(Waiting::owner));
-    int to = 0;
-    while (to < all.size()) {
-      int from = to++;
-      while (to < all.size() && all.get(to).owner().equals(all.get(from).owner())) {
-        to++;
-      }
-      addToPlans(all.subList(from, to));
-      addPlanned(all.subList(from, to));
-    }
     return read;
+  }
+
+  private void addName(NameState name, List<Waiting> newestFirst) {
+    List<Reason> found = reasons.apartFromPlans(name);
+    if (!newestFirst.isEmpty()) {
+      addToPlans(newestFirst, found);
+      addPlanned(newestFirst, found);
+    }
+    DomainName owner = name.owner();
+    Optional<DomainName> apex = name.zone().map(Zone::name);
+    for (Reason reason : found) {
+      switch (reason) {
+        case Reason.Rejected(var rejections) -> {
+          entries.add(new Found(owner, rejections.getFirst().by().at(), reason));
+          rejections.stream()
+              .collect(Collectors.toMap(Rejection::plan, Rejection::by, LATER))
+              .forEach((plan, by) -> rejected.add(new NameRanges.RollBack(plan, by), apex, owner));
+        }
+        case Reason.RolledBack back -> {
+          entries.add(new Found(owner, back.since(), reason));
+          Change by = back.by().orElseGet(() -> new Change("", "", back.since(), 0));
+          rejected.add(new NameRanges.RollBack(0, by), apex, owner);
+        }
+        case Reason.Frozen(var freeze) -> {
+          if (freeze.area() instanceof Area.Name) {
+            frozen.add(freeze.by(), apex, owner);
+          }
+        }
+        case Reason.Reported report -> {
+          entries.add(new Found(owner, report.since(), reason));
+          if (!report.isInRole()) {
+            outsideRoles.add(entries.getLast());
+          }
+        }
+        case Reason.NoZone _,
+            Reason.RollOutAborted _,
+            Reason.RollOutRunning _,
+            Reason.WaitingPlan _,
+            Reason.CoveredPlan _,
+            Reason.Refused _ -> {
+          // These are drift only where a plan waits.
+        }
+        case Reason.ChangedManually _ -> {
+          // Only a planner knows whether its files still differ.
+        }
+        case Reason.BrokenFile _, Reason.LeftFiles _, Reason.HeldAnswer _ -> {
+          // Each scan adds these itself.
+        }
+      }
+    }
   }
 
   private NameRange.OfPlan of(Plan.Sealed plan) {
@@ -185,11 +278,13 @@ final class RangeReader {
                 new AtomicReference<>(Optional.empty())));
   }
 
-  private void addToPlans(List<Waiting> newestFirst) {
+  private void addToPlans(List<Waiting> newestFirst, List<Reason> found) {
     Waiting newest = newestFirst.getFirst();
     NameRange.OfPlan names = of(newest.plan());
     names.own().add(newest.listedAs());
-    if (newest.name().zone().isPresent() && !isFrozen(newest.name())) {
+    // A plan can go live at a name with a rejection, but without the rejected value.
+    if (found.stream()
+        .noneMatch(it -> !(it instanceof Reason.Rejected) && newest.is(Hold.STOPS, it))) {
       names.unheld().add(newest.listedAs());
       branches.addAll(
           NameLinks.plannedBranches(
@@ -200,10 +295,10 @@ final class RangeReader {
     }
   }
 
-  private void addPlanned(List<Waiting> newestFirst) {
+  private void addPlanned(List<Waiting> newestFirst, List<Reason> found) {
     Waiting newest = newestFirst.getFirst();
     if (newest.differs()) {
-      Planned entry = planned(newest, newestFirst);
+      Planned entry = planned(newest, newestFirst, found);
       differing.add(
           entry.waits().newest(),
           Optional.of(entry.waits()),
@@ -217,13 +312,13 @@ final class RangeReader {
     List<Waiting> fromFiles =
         newestFirst.stream().dropWhile(it -> !it.plan().origin().followsFiles()).toList();
     if (!fromFiles.isEmpty() && fromFiles.getFirst().differs()) {
-      entries.add(planned(newest, fromFiles));
+      entries.add(planned(newest, fromFiles, found));
     }
   }
 
   /// @param andOlder the plan that the entry is about, followed by the older ones. A plan that
   ///   replaces a waiting one does not make the drift younger
-  private Planned planned(Waiting newest, List<Waiting> andOlder) {
+  private Planned planned(Waiting newest, List<Waiting> andOlder, List<Reason> found) {
     Plan.Sealed plan = andOlder.getFirst().plan();
     Instant since = plan.sealed().at();
     for (int i = 1; i < andOlder.size() && andOlder.get(i).differs(); i++) {
@@ -234,72 +329,9 @@ final class RangeReader {
             since,
             plan.generation(),
             newest.plan().generation(),
-            obviousCause(newest),
-            rollOutCause(newest));
+            newest.firstCause(Hold.STOPS, found),
+            newest.firstCause(Hold.PACES, found));
     return new Planned(newest.owner(), newest.listedAs(), waits.computeIfAbsent(wait, it -> it));
-  }
-
-  private Optional<DriftCause> obviousCause(Waiting waiting) {
-    NameState name = waiting.name();
-    if (WaitingNames.isRejected(state, waiting.plan(), name)) {
-      return Optional.of(DriftCause.DRIFT_CAUSE_ROLLED_BACK);
-    }
-    if (name.zone().isEmpty()) {
-      return Optional.of(DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE);
-    }
-    return isFrozen(name) ? Optional.of(DriftCause.DRIFT_CAUSE_FROZEN) : Optional.empty();
-  }
-
-  private boolean isFrozen(NameState name) {
-    return state.freezes().holding(name.zone().orElseThrow().name(), name.owner()).isPresent();
-  }
-
-  private static Optional<DriftCause> rollOutCause(Waiting waiting) {
-    Optional<RollOut> rollOut =
-        waiting.name().zone().flatMap(Zone::rollOut).filter(_ -> !waiting.plan().isOfHealth());
-    if (rollOut.filter(RollOut::isAborted).isPresent()) {
-      return Optional.of(DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED);
-    }
-    return rollOut.filter(RollOut::isRunning).map(_ -> DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE);
-  }
-
-  private void addReported(String planner, PlannerStatus status) {
-    boolean isSilent = status.isSilent(state.clock());
-    PlannerScope scope = PlannerScope.of(state, planner);
-    visit(
-        status.names().tailMap(start, true),
-        (owner, drifting) -> {
-          hasReports = true;
-          if (!(isSilent
-              && apex(owner).filter(it -> DriftScan.hasReportingPlanner(state, it)).isPresent())) {
-            entries.add(
-                new Reported(
-                    DriftScan.Key.of(owner),
-                    drifting.since(),
-                    drifting.drift(),
-                    planner,
-                    isSilent));
-            if (!scope.covers(owner)) {
-              outsideRoles.add(entries.getLast());
-            }
-          }
-        });
-  }
-
-  private List<Group<NameRanges.RollBack, DomainName>> addRolledBack() {
-    Groups<NameRanges.RollBack, DomainName> rejected = new Groups<>();
-    BinaryOperator<Change> later = BinaryOperator.maxBy(Comparator.comparingLong(Change::revision));
-    visit(
-        state.rejections().byName().tailMap(start, true),
-        (owner, rejections) -> {
-          entries.add(
-              new RolledBack(DriftScan.Key.of(owner), rejections.getFirst().by().at(), rejections));
-          rejections.stream()
-              .collect(Collectors.toMap(Rejection::plan, Rejection::by, later))
-              .forEach((plan, by) ->
-                  rejected.add(new NameRanges.RollBack(plan, by), apex(owner), owner));
-        });
-    return rejected.all(it -> it);
   }
 
   private NameRange.Listing listing(List<Entry> found) {

@@ -2,7 +2,7 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Head;
@@ -171,7 +171,7 @@ final class SourceDrift {
         plan.map(Plan.Sealed::generation).orElse(0L),
         "%s%s; source %s is at %s"
             .formatted(
-                DriftMessages.text(why), example, stored.source(), stored.head().version().text()),
+                ReasonText.why(why), example, stored.source(), stored.head().version().text()),
         false);
   }
 

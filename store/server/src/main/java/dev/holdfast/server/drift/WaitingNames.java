@@ -6,13 +6,12 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.PlanEdits;
+import dev.holdfast.protocol.delta.StateChange;
 import dev.holdfast.protocol.refresh.CheckChanges;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.FloorsBelow;
@@ -95,14 +94,6 @@ public final class WaitingNames {
   /// @param rangeSize the most names in one range
   public WaitingNames(int rangeSize) {
     this.rangeSize = rangeSize;
-  }
-
-  /// Whether `plan` would bring a value to the name that a rollback has rejected.
-  public static boolean isRejected(State state, Plan.Sealed plan, NameState name) {
-    List<Rejection> rejections = state.rejections().at(name.owner());
-    return !rejections.isEmpty()
-        && rejections.stream()
-            .anyMatch(it -> PlanEdits.awaited(plan, name).values().stream().anyMatch(it::isIn));
   }
 
   /// How many names have been read for the index, and tried for enactors.
@@ -245,6 +236,8 @@ public final class WaitingNames {
           .byName()
           .differences(after.rejections().byName(), (owner, _, _) -> markAt(owner));
       ofReports();
+      new StateChange.SourcesChanged(before.sources(), after.sources())
+          .forEachRolledBack(WaitingNames.this::markAt);
       versions =
           versions.next(
               changesOverrides(),

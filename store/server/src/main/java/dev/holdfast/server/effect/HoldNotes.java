@@ -1,8 +1,12 @@
 package dev.holdfast.server.effect;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
@@ -10,14 +14,19 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
-import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.reason.Reason;
+import dev.holdfast.server.reason.ReasonText;
+import dev.holdfast.server.reason.Reasons;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The notes on what may change names after an act: marks of manual changes, rejections, freezes,
@@ -27,8 +36,8 @@ final class HoldNotes {
   private final State before;
   private final State after;
   private final Notes notes;
-  private final WaitingPlans waitedBefore;
-  private final WaitingPlans waitingAfter;
+  private final Reasons reasonsBefore;
+  private final Reasons reasonsAfter;
 
   /// The names that the act has named or written, or whose plans it holds or lets go on.
   private final SortedSet<DomainName> concerned = new TreeSet<>();
@@ -38,8 +47,8 @@ final class HoldNotes {
     this.before = act.before();
     this.after = act.after();
     this.notes = notes;
-    this.waitedBefore = new WaitingPlans(before);
-    this.waitingAfter = new WaitingPlans(after);
+    this.reasonsBefore = new Reasons(before);
+    this.reasonsAfter = new Reasons(after);
   }
 
   void add() {
@@ -53,19 +62,16 @@ final class HoldNotes {
                 .nameIn(update.before().zone().orElseThrow().name(), update.before().owner()));
       }
     }
-    before
-        .rejections()
-        .byName()
-        .differences(after.rejections().byName(), (owner, _, _) -> concerned.add(owner));
-    before
-        .zones()
-        .byName()
-        .differences(
-            after.zones().byName(),
-            (apex, was, is) ->
-                was.flatMap(Zone::rollOut)
-                    .ifPresent(earlier ->
-                        addRollOut(apex, earlier, is.flatMap(Zone::rollOut).orElseThrow())));
+
+    SortedMap<DomainName, ZoneChange.Edit> edited = new TreeMap<>();
+    for (StateChange change : StateDelta.between(before, after).changes()) {
+      if (change instanceof StateChange.RejectionsChanged rejections) {
+        rejections.forEach((owner, _, _) -> concerned.add(owner));
+      } else if (change instanceof ZoneChange.Edit edit && edit.before().rollOut().isPresent()) {
+        edited.put(edit.before().name(), edit);
+      }
+    }
+    edited.values().forEach(this::addRollOut);
     if (act.command() instanceof Command.Freeze freeze) {
       addFreeze(freeze.held());
     } else if (act.command() instanceof Command.Unfreeze(Command.Held held)) {
@@ -78,11 +84,53 @@ final class HoldNotes {
     for (DomainName owner : concerned) {
       NameState was = namesBefore.at(owner);
       NameState is = namesAfter.at(owner);
-      List<Rejection> rejected = addRejections(owner);
+      // A plan that waited only matters if the act has moved the fence.
+      boolean isFenceMoved = is.generation() != was.generation();
+      List<Reason> earlier =
+          isFenceMoved ? reasonsBefore.at(was) : reasonsBefore.apartFromPlans(was);
+      List<Reason> later = isFenceMoved ? reasonsAfter.apartFromPlans(is) : reasonsAfter.at(is);
+      List<Rejection> rejected = addRejections(owner, rejections(earlier), rejections(later));
       addMark(was, is, rejected);
-      addFreezeAt(is);
-      addPlan(was, is, rejected);
+      addFreezeAt(is, freezes(earlier), freezes(later));
+      waitingPlan(is, later)
+          .ifPresent(plan -> notes.add(Note.PLAN_WAITS, is.owner(), () -> "plan " + plan));
+      // The note on a rejection covers the plan that it stops.
+      waitingPlan(was, earlier)
+          .filter(plan -> rejected.stream().noneMatch(it -> it.plan() == plan))
+          .ifPresent(plan -> notes.add(Note.PLAN_OVERTAKEN, is.owner(), () -> "plan " + plan));
     }
+  }
+
+  private static List<Rejection> rejections(List<Reason> reasons) {
+    for (Reason reason : reasons) {
+      if (reason instanceof Reason.Rejected(var rejections)) {
+        return rejections;
+      }
+    }
+    return List.of();
+  }
+
+  private static List<Freeze> freezes(List<Reason> reasons) {
+    List<Freeze> freezes = new ArrayList<>();
+    for (Reason reason : reasons) {
+      if (reason instanceof Reason.Frozen(var freeze)) {
+        freezes.add(freeze);
+      }
+    }
+    return freezes;
+  }
+
+  /// A plan that brings a rejected value does not count, because it never goes live by itself.
+  private static Optional<Long> waitingPlan(NameState name, List<Reason> reasons) {
+    for (Reason reason : reasons) {
+      if (reason instanceof Reason.WaitingPlan(var plan, _, _)
+          && reasons.stream()
+              .noneMatch(it ->
+                  it instanceof Reason.Rejected && it.holdOn(plan, name) == Reason.Hold.STOPS)) {
+        return Optional.of(plan.generation());
+      }
+    }
+    return Optional.empty();
   }
 
   private void addScope(RollBackScope scope) {
@@ -91,16 +139,17 @@ final class HoldNotes {
     scope.unknown().forEach(owner -> notes.add(Note.AUTHOR_UNKNOWN, owner));
   }
 
-  private void addRollOut(DomainName apex, RollOut was, RollOut is) {
+  private void addRollOut(ZoneChange.Edit edit) {
+    DomainName apex = edit.before().name();
+    RollOut was = edit.before().rollOut().orElseThrow();
+    RollOut is = edit.after().rollOut().orElseThrow();
     if (act.command() instanceof Command.RollBack) {
-      was.copies()
-          .differences(
-              is.copies(),
-              (owner, _, _) -> {
-                if (!concerned.contains(owner)) {
-                  notes.add(Note.NOT_IN_ABORT, owner);
-                }
-              });
+      new ZoneChange.RollOutChanged(edit.before(), edit.after())
+          .forEachCopy((owner, _, _) -> {
+            if (!concerned.contains(owner)) {
+              notes.add(Note.NOT_IN_ABORT, owner);
+            }
+          });
     }
     if (act.outcome() instanceof Outcome.RollOutMoved moved && was != is) {
       if (is.isAborted()) {
@@ -109,10 +158,10 @@ final class HoldNotes {
       } else if (was.isAborted() || moved.hasPassed()) {
         notes.addForZone(was.isAborted() ? Note.RESUMED : Note.STAGE_PASSED, apex, "");
       }
-      waitingAfter.namesIn(apex).forEach(concerned::add);
+      reasonsAfter.awaitedIn(apex).forEach(concerned::add);
     } else if (is.isRunning() && is.stage().step() != was.stage().step()) {
       notes.addForZone(Note.ROLL_OUT_RESTARTS, apex, "");
-      waitingAfter.namesIn(apex).forEach(concerned::add);
+      reasonsAfter.awaitedIn(apex).forEach(concerned::add);
     } else if (is.isAborted() && act.command() instanceof Command.GiveBack) {
       notes.addForZone(Note.ZONE_HELD, apex, "");
     }
@@ -146,21 +195,19 @@ final class HoldNotes {
       notes.addForStore(Note.UNFROZEN);
       left.zones().keySet().forEach(apex -> notes.addForZone(Note.STILL_FROZEN, apex, "zone "));
       concerned.addAll(left.endpoints().keySet());
-      after.zones().apexes().stream().flatMap(waitingAfter::namesIn).forEach(concerned::add);
+      after.zones().apexes().stream().flatMap(reasonsAfter::awaitedIn).forEach(concerned::add);
     } else if (held instanceof Command.Held.WholeZone(var apex)) {
       notes.addForZone(Note.UNFROZEN, apex, "zone ");
       left.store().ifPresent(_ -> notes.addForStore(Note.STILL_FROZEN));
       left.endpoints().tailMap(apex, true).keySet().stream()
           .takeWhile(it -> it.isWithin(apex))
           .forEach(concerned::add);
-      waitingAfter.namesIn(apex).forEach(concerned::add);
+      reasonsAfter.awaitedIn(apex).forEach(concerned::add);
     }
   }
 
   /// @return the rejections that the act has added at the name
-  private List<Rejection> addRejections(DomainName owner) {
-    List<Rejection> was = before.rejections().at(owner);
-    List<Rejection> is = after.rejections().at(owner);
+  private List<Rejection> addRejections(DomainName owner, List<Rejection> was, List<Rejection> is) {
     List<Rejection> added =
         was.isEmpty() ? is : is.stream().filter(it -> !was.contains(it)).toList();
     addValues(Note.REJECTED, owner, added);
@@ -173,7 +220,7 @@ final class HoldNotes {
 
   private void addValues(Note note, DomainName owner, List<Rejection> rejections) {
     if (!rejections.isEmpty()) {
-      notes.add(note, owner, () -> DriftMessages.rejected(rejections));
+      notes.add(note, owner, () -> ReasonText.rejected(rejections));
     }
   }
 
@@ -200,41 +247,26 @@ final class HoldNotes {
     }
   }
 
-  private void addFreezeAt(NameState name) {
+  private void addFreezeAt(NameState name, List<Freeze> earlier, List<Freeze> later) {
     DomainName owner = name.owner();
-    Optional<Freeze> was = before.freezes().ofEndpoint(owner);
-    Optional<Freeze> is = after.freezes().ofEndpoint(owner);
+    Optional<Freeze> was = own(earlier);
+    Optional<Freeze> is = own(later);
     if (was.isPresent() && is.isEmpty()) {
       notes.add(Note.UNFROZEN, owner);
     }
     if (is.isPresent() && !is.equals(was)) {
       notes.add(is.get().isOfRollBack() ? Note.FROZEN_FOR_PLANS : Note.FROZEN, owner);
-      return;
+    } else if (!later.isEmpty() && name.zone().isPresent()) {
+      notes.add(
+          Note.STILL_FROZEN,
+          owner,
+          () -> "against " + FreezeText.stops(later.stream().allMatch(Freeze::isOfRollBack)));
     }
-    name.zone()
-        .map(Zone::name)
-        .filter(apex -> after.freezes().holding(apex, owner).isPresent())
-        .ifPresent(apex ->
-            notes.add(
-                Note.STILL_FROZEN,
-                owner,
-                () ->
-                    after.freezes().stoppingAll(apex, owner).isPresent()
-                        ? "against all changes"
-                        : "against plans"));
   }
 
-  /// The note on a rejection covers the plan that it stops.
-  private void addPlan(NameState was, NameState is, List<Rejection> rejected) {
-    if (is.generation() == was.generation()) {
-      waitingAfter
-          .at(is)
-          .ifPresent(plan -> notes.add(Note.PLAN_WAITS, is.owner(), () -> "plan " + plan));
-    } else {
-      waitedBefore
-          .at(was)
-          .filter(plan -> rejected.stream().noneMatch(it -> it.plan() == plan))
-          .ifPresent(plan -> notes.add(Note.PLAN_OVERTAKEN, is.owner(), () -> "plan " + plan));
-    }
+  private static Optional<Freeze> own(List<Freeze> nearestFirst) {
+    return nearestFirst.isEmpty() || !(nearestFirst.getFirst().area() instanceof Area.Name)
+        ? Optional.empty()
+        : Optional.of(nearestFirst.getFirst());
   }
 }

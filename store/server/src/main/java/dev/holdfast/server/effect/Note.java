@@ -1,5 +1,6 @@
 package dev.holdfast.server.effect;
 
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.EffectKind;
 import dev.holdfast.v1.EffectNote;
 import java.util.EnumSet;
@@ -15,18 +16,9 @@ enum Note {
       EffectKind.EFFECT_KIND_LOSES_WILDCARD,
       Level.WARNING,
       "A wildcard no longer answers for %s, nor for the names below."),
-  ONLY_APEX(
-      EffectKind.EFFECT_KIND_ONLY_APEX,
-      Level.WARNING,
-      "The freeze covers only the apex %s, and the other names of the zone can still change. To freeze all of them, run 'holdfast freeze --zone ZONE'."),
-  NO_SUCH_NAME(
-      EffectKind.EFFECT_KIND_DOES_NOT_EXIST,
-      Level.WARNING,
-      "No record exists at %s, so the freeze only keeps records from being created there. Check the spelling."),
-  NO_SUCH_ZONE(
-      EffectKind.EFFECT_KIND_DOES_NOT_EXIST,
-      Level.WARNING,
-      "Zone %s does not exist, so the freeze protects no record. 'holdfast zone list' shows the zones."),
+  ONLY_APEX(EffectKind.EFFECT_KIND_ONLY_APEX, Level.WARNING, FreezeText.COVERS_ONLY_APEX),
+  NO_SUCH_NAME(EffectKind.EFFECT_KIND_DOES_NOT_EXIST, Level.WARNING, FreezeText.COVERS_NO_RECORD),
+  NO_SUCH_ZONE(EffectKind.EFFECT_KIND_DOES_NOT_EXIST, Level.WARNING, FreezeText.COVERS_NO_ZONE),
   STILL_ANSWERED(
       EffectKind.EFFECT_KIND_STILL_ANSWERED,
       Level.WARNING,
@@ -35,10 +27,7 @@ enum Note {
       EffectKind.EFFECT_KIND_COMPARISON_FAILS,
       Level.WARNING,
       "A comparison is false, so this is the effect of the branch 'otherwise'."),
-  ABORT_REFUSED(
-      EffectKind.EFFECT_KIND_NOT_RESTORED,
-      Level.WARNING,
-      "Not restored, because a freeze or never-empty refuses it: %s. Remove the cause, and abort again."),
+  ABORT_REFUSED(EffectKind.EFFECT_KIND_NOT_RESTORED, Level.WARNING, FreezeText.REFUSES_ABORT),
   CHANGED_AGAIN(
       EffectKind.EFFECT_KIND_NOT_RESTORED,
       Level.WARNING,
@@ -98,19 +87,11 @@ enum Note {
       EffectKind.EFFECT_KIND_STILL_REJECTED,
       Level.PLAIN,
       "Values stay rejected at %s, until a plan from corrected files is live, or until 'holdfast records give-back'."),
-  FROZEN(
-      EffectKind.EFFECT_KIND_FROZEN,
-      Level.PLAIN,
-      "The freeze stops all changes of %s. Frozen names do not fail over, so a backend that fails stays in their answers."),
+  FROZEN(EffectKind.EFFECT_KIND_FROZEN, Level.PLAIN, FreezeText.BEGINS),
   FROZEN_FOR_PLANS(
-      EffectKind.EFFECT_KIND_FROZEN_FOR_PLANS,
-      Level.PLAIN,
-      "A freeze keeps all plans from %s until 'holdfast unfreeze'. Failover and manual changes continue."),
-  UNFROZEN(EffectKind.EFFECT_KIND_UNFROZEN, Level.PLAIN, "The freeze of %s ends."),
-  STILL_FROZEN(
-      EffectKind.EFFECT_KIND_STILL_FROZEN,
-      Level.PLAIN,
-      "A freeze still holds %s. 'holdfast freezes' lists the freezes."),
+      EffectKind.EFFECT_KIND_FROZEN_FOR_PLANS, Level.PLAIN, FreezeText.BEGINS_FOR_PLANS),
+  UNFROZEN(EffectKind.EFFECT_KIND_UNFROZEN, Level.PLAIN, FreezeText.ENDS),
+  STILL_FROZEN(EffectKind.EFFECT_KIND_STILL_FROZEN, Level.PLAIN, FreezeText.STAYS),
   ROLL_OUT_RESTARTS(
       EffectKind.EFFECT_KIND_ROLL_OUT_RESTARTS,
       Level.PLAIN,

@@ -11,6 +11,7 @@ import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.FactCollector.Kind;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.LastEdit;
 import java.util.Optional;

@@ -12,6 +12,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.server.journal.JournalPages;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.v1.ExplainResponse;
 import dev.holdfast.v1.ExplainedName;
 import dev.holdfast.v1.JournalGap;

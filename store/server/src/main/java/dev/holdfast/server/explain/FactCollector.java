@@ -1,6 +1,7 @@
 package dev.holdfast.server.explain;
 
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.v1.ExplainedFact;
 import dev.holdfast.v1.ExplainedName;
 import java.util.LinkedHashSet;

@@ -8,6 +8,9 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.server.explain.FactCollector.Kind;
+import dev.holdfast.server.reason.Reason;
+import dev.holdfast.server.reason.ReasonText;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.server.translation.health.BackendVerdicts;
 import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.v1.ValueState;
@@ -73,14 +76,9 @@ record HealthFacts(State state, Query query, Route.Hop hop, FactCollector findin
   private void addObstacle(NameCondition condition) {
     switch (condition.obstacle()) {
       case FROZEN ->
-          findings.trouble(
-              Kind.FREEZE,
-              "Health checks or drains call for another answer at this name, but a freeze blocks it");
+          findings.trouble(Kind.FREEZE, ReasonText.sentence(new Reason.HeldAnswer(condition)));
       case GUARD ->
-          findings.trouble(
-              Kind.GUARD,
-              "Health checks or drains call for another answer at this name, but the guard %s blocks it"
-                  .formatted(condition.guard()));
+          findings.trouble(Kind.GUARD, ReasonText.sentence(new Reason.HeldAnswer(condition)));
       case REFRESH_DUE ->
           findings.fact(Kind.WAITS, "The answer is about to follow the health checks and drains");
       case NO_DEFINITION ->

@@ -2,6 +2,7 @@ package dev.holdfast.server.explain;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.explain.FactCollector.Kind;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.v1.AuditEntry;

@@ -13,6 +13,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.FactCollector.Kind;
+import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.util.List;

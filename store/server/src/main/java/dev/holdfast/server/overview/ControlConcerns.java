@@ -8,9 +8,9 @@ import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
 import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.contract.TimeMessages;
-import dev.holdfast.endpoint.Change;
-import dev.holdfast.freeze.Freezes;
+import dev.holdfast.freeze.Freeze;
 import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -19,12 +19,14 @@ import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.drift.NameRanges;
+import dev.holdfast.server.reason.Reason;
+import dev.holdfast.server.reason.ReasonText;
+import dev.holdfast.server.reason.Reasons;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.ApproveStageRequest;
 import dev.holdfast.v1.Concern;
-import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.ResumeRollOutRequest;
 import dev.holdfast.v1.Severity;
@@ -41,28 +43,69 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
 
   void add() {
     State state = viewer.state();
+    new Reasons(state).ofAllZones().forEach(this::add);
     state.zones().all().stream()
         .filter(zone -> viewer.seesZone(zone.name()))
-        .forEach(zone -> {
-          zone.rollOut().filter(RollOut::isAborted).ifPresent(it -> aborted(zone, it));
-          zone.rollOut().filter(RollOut::isRunning).ifPresent(it -> running(zone, it));
-          zone.signing()
-              .filter(it -> !it.problem().isEmpty())
-              .ifPresent(it ->
-                  concerns
-                      .add(
-                          CONCERN_KIND_SIGNING,
-                          SEVERITY_WARNING,
-                          "The signing of %s has a problem".formatted(zone.name()))
-                      .setCause(it.problem())
-                      .setNextStep(
-                          Advice.of("'holdfast zone signing ZONE' shows the next step.")
-                              .with("ZONE", zone.name())
-                              .text()));
+        .forEach(zone ->
+            zone.signing()
+                .filter(it -> !it.problem().isEmpty())
+                .ifPresent(it ->
+                    concerns
+                        .add(
+                            CONCERN_KIND_SIGNING,
+                            SEVERITY_WARNING,
+                            "The signing of %s has a problem".formatted(zone.name()))
+                        .setCause(it.problem())
+                        .setNextStep(
+                            Advice.of("'holdfast zone signing ZONE' shows the next step.")
+                                .with("ZONE", zone.name())
+                                .text())));
+    rolledBack();
+    index
+        .frozen(viewer.readable())
+        .forEach(together -> {
+          Merged<DomainName> names = together.getValue();
+          frozen(
+                  SEVERITY_NOTICE,
+                  new Freeze(new Area.Name(names.first()), together.getKey()),
+                  names.size())
+              .addAllNames(examples(names.stream()));
         });
+  }
 
-    rejected();
-    frozen(state.freezes());
+  private void add(Reason reason) {
+    switch (reason) {
+      case Reason.Frozen(var freeze) -> {
+        if (freeze.area().equals(Area.store())) {
+          frozen(SEVERITY_CRITICAL, freeze, 0);
+        } else if (viewer.sees(freeze.area())) {
+          frozen(SEVERITY_NOTICE, freeze, 0);
+        }
+      }
+      case Reason.RollOutAborted it -> {
+        if (viewer.seesZone(it.zone().name())) {
+          aborted(it);
+        }
+      }
+      case Reason.RollOutRunning(var zone, var rollOut) -> {
+        if (viewer.seesZone(zone.name())) {
+          running(zone, rollOut);
+        }
+      }
+      case Reason.Rejected _,
+          Reason.RolledBack _,
+          Reason.NoZone _,
+          Reason.WaitingPlan _,
+          Reason.CoveredPlan _,
+          Reason.Refused _,
+          Reason.ChangedManually _,
+          Reason.Reported _,
+          Reason.BrokenFile _,
+          Reason.LeftFiles _,
+          Reason.HeldAnswer _ -> {
+        // The index counts the reasons of single names, and drift has their concerns.
+      }
+    }
   }
 
   static boolean needsApproval(Zone zone) {
@@ -86,15 +129,15 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
         .orElse("");
   }
 
-  private void aborted(Zone zone, RollOut rollOut) {
+  private void aborted(Reason.RollOutAborted reason) {
+    Zone zone = reason.zone();
+    RollOut rollOut = reason.rollOut();
+    ReasonText.Heading heading = ReasonText.ofAbort(reason);
     RollOut.End end = rollOut.progress().end().orElseThrow();
     int left = rollOut.copies().size();
     Concern.Builder concern =
         concerns
-            .add(
-                CONCERN_KIND_ROLL_OUT,
-                SEVERITY_WARNING,
-                "The rollout in %s is aborted".formatted(zone.name()))
+            .add(CONCERN_KIND_ROLL_OUT, SEVERITY_WARNING, heading.title())
             .setSince(TimeMessages.message(end.by().at()))
             .setGeneration(rollOut.stage().source().plan())
             .setCause(
@@ -103,14 +146,10 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                         Concerns.counted(end.endpoints(), "name was", "names were"),
                         left == 0
                             ? ""
-                            : ", and %d could not be, because of a freeze, never-empty or dead earlier backends"
-                                .formatted(left),
+                            : ", and %d could not be, %s".formatted(left, FreezeText.NOT_RESTORED),
                         Concerns.by(end.by()),
                         gate(rollOut)))
-            .setNextStep(
-                Advice.of("Correct the plan file. Plans wait for 'holdfast rollout resume ZONE'.")
-                    .with("ZONE", zone.name())
-                    .text())
+            .setNextStep(heading.nextStep())
             .addAllActions(
                 viewer.permitted(
                     OperatorAction.newBuilder()
@@ -177,79 +216,31 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
   }
 
   /// One concern for each plan, however many rollbacks have rejected its values.
-  private void rejected() {
+  private void rolledBack() {
     index
         .rejected(viewer.readable())
-        .forEach((plan, rejected) ->
-            concerns
-                .add(
-                    CONCERN_KIND_DRIFT,
-                    SEVERITY_WARNING,
-                    "A rollback has rejected values of plan %d at %s"
-                        .formatted(
-                            plan, Concerns.counted(rejected.names().size(), "name", "names")))
-                .setSince(TimeMessages.message(rejected.by().at()))
-                .setGeneration(plan)
-                .addAllNames(examples(rejected.names().stream()))
-                .setCause(Concerns.by(rejected.by()))
-                .setNextStep(
-                    "No plan brings these values. "
-                        + Advice.of(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_ROLLED_BACK))
-                            .with("PLAN", plan)
-                            .text()));
+        .forEach((plan, rejected) -> {
+          Merged<DomainName> names = rejected.names();
+          ReasonText.Heading heading = ReasonText.ofRollBack(plan, names.size(), names.first());
+          concerns
+              .add(CONCERN_KIND_DRIFT, SEVERITY_WARNING, heading.title())
+              .setSince(TimeMessages.message(rejected.by().at()))
+              .setGeneration(plan)
+              .addAllNames(examples(names.stream()))
+              .setCause(rejected.by().author().isEmpty() ? "" : Concerns.by(rejected.by()))
+              .setNextStep(heading.nextStep());
+        });
   }
 
   private static List<String> examples(Stream<DomainName> names) {
     return names.limit(Concerns.EXAMPLES).map(DomainName::toString).toList();
   }
 
-  private void frozen(Freezes freezes) {
-    freezes
-        .store()
-        .ifPresent(by -> addFreeze(SEVERITY_CRITICAL, "The whole store is frozen", by, "--store"));
-    freezes
-        .zones()
-        .forEach((apex, freeze) -> {
-          if (viewer.seesZone(apex)) {
-            addFreeze(
-                SEVERITY_NOTICE,
-                "Zone %s is frozen".formatted(apex),
-                freeze.by(),
-                Advice.of("--zone ZONE").with("ZONE", apex).text());
-          }
-        });
-    index
-        .frozen(viewer.readable())
-        .forEach(together -> {
-          Change by = together.getKey();
-          Merged<DomainName> names = together.getValue();
-          String title = Concerns.counted(names.size(), "name is frozen", "names are frozen");
-          Concern.Builder concern =
-              addFreeze(
-                      SEVERITY_NOTICE,
-                      title,
-                      by,
-                      Advice.of("NAME").with("NAME", names.first()).text())
-                  .addAllNames(examples(names.stream()));
-          if (freezes.ofEndpoint(names.first()).orElseThrow().isOfRollBack()) {
-            concern
-                .setTitle(title + " against plans")
-                .setNextStep(
-                    Advice.of(
-                            "Failover continues, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.")
-                        .with("NAME", names.first())
-                        .text());
-          }
-        });
-  }
-
-  private Concern.Builder addFreeze(Severity severity, String title, Change by, String arguments) {
+  private Concern.Builder frozen(Severity severity, Freeze freeze, long names) {
     return concerns
-        .add(CONCERN_KIND_FREEZE, severity, title)
-        .setSince(TimeMessages.message(by.at()))
-        .setCause(Concerns.by(by))
-        .setNextStep(
-            "Nothing changes or fails over there until 'holdfast unfreeze %s'."
-                .formatted(arguments));
+        .add(CONCERN_KIND_FREEZE, severity, FreezeText.title(freeze, names))
+        .setSince(TimeMessages.message(freeze.by().at()))
+        .setCause(Concerns.by(freeze.by()))
+        .setNextStep(FreezeText.untilItEnds(freeze));
   }
 }

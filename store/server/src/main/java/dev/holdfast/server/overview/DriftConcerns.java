@@ -9,8 +9,8 @@ import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.Merged;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.DriftCause;
@@ -40,7 +40,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
                         entries.first().key().isZone()
                             ? Concerns.counted(names(entries).count(), "zone", "zones")
                             : Concerns.counted(entries.size(), "name", "names"),
-                        DriftMessages.why(cause)),
+                        ReasonText.why(cause)),
                 cause,
                 entries));
   }
@@ -63,7 +63,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
               UnfinishedPlan.newBuilder()
                   .setGeneration(generation)
                   .setNameCount(entries.size())
-                  .setState(needsApproval ? "waiting for approval" : DriftMessages.why(cause))
+                  .setState(needsApproval ? "waiting for approval" : ReasonText.why(cause))
                   .build());
           Plan plan = viewer.state().plans().find(generation).orElseThrow();
           if (!plan.origin().followsFiles()) {
@@ -73,7 +73,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
                         .formatted(
                             generation,
                             Concerns.counted(entries.size(), "name", "names"),
-                            DriftMessages.why(cause)),
+                            ReasonText.why(cause)),
                     cause,
                     entries)
                 .filter(concern -> concern.getCause().isEmpty())

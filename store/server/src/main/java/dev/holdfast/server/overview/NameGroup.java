@@ -13,6 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.translation.Advice;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.OperatorAction;
@@ -185,7 +186,7 @@ final class NameGroup {
               ? "No planner reports a check, or an ALIAS has no addresses."
               : "";
       case REFRESH_DUE -> "Answers are about to change.";
-      case FROZEN -> "A freeze keeps answers as they are.";
+      case FROZEN -> FreezeText.ANSWERS_STAY;
       case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
       case POLICY -> "Too few backends are healthy, so the failure policy decides.";
       case NO_DEFINITION -> "The store does not know the checks of pools from release 0.2.0.";

@@ -15,16 +15,20 @@ import java.util.stream.Stream;
 /// One caller who looks at one state.
 public record Viewer(State state, Instant now, String caller) {
 
+  boolean sees(Area area) {
+    return Permissions.mayRead(state, caller, area);
+  }
+
   boolean seesAll() {
-    return Permissions.mayRead(state, caller, Area.store());
+    return sees(Area.store());
   }
 
   public boolean seesZone(DomainName apex) {
-    return Permissions.mayRead(state, caller, Area.zone(apex));
+    return sees(Area.zone(apex));
   }
 
   boolean seesName(DomainName owner) {
-    return Permissions.mayRead(state, caller, new Area.Name(owner));
+    return sees(new Area.Name(owner));
   }
 
   List<Scope> readable() {

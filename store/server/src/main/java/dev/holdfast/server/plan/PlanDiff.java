@@ -16,7 +16,7 @@ import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.change.WildcardWarnings;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
-import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.EndpointDiff;
@@ -98,7 +98,7 @@ record PlanDiff(
   private String rejected(DomainName owner) {
     return !state.rejections().at(owner).isEmpty()
             && state.plans().find(command.generation()).orElse(null) instanceof Plan.Sealed plan
-        ? DriftMessages.rejected(state.rejections().against(owner, plan.contents().wanted(owner)))
+        ? ReasonText.rejected(state.rejections().against(owner, plan.contents().wanted(owner)))
         : "";
   }
 

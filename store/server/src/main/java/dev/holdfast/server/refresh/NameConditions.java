@@ -2,8 +2,8 @@ package dev.holdfast.server.refresh;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.reason.Reason;
 import dev.holdfast.wanted.NameCondition;
-import dev.holdfast.wanted.NameCondition.Obstacle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +43,6 @@ public record NameConditions(
   }
 
   private static boolean isHeld(Optional<NameCondition> condition) {
-    return condition
-        .map(NameCondition::obstacle)
-        .filter(it -> it == Obstacle.FROZEN || it == Obstacle.GUARD)
-        .isPresent();
+    return condition.flatMap(Reason.HeldAnswer::of).isPresent();
   }
 }

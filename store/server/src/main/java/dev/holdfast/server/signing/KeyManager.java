@@ -22,6 +22,7 @@ import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.transfer.Secondaries;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.server.translation.zone.UnsignedServers;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeySteps;
@@ -200,9 +201,7 @@ public final class KeyManager implements AutoCloseable {
           .formatted(parent.name());
     }
     return ParentDs.freeze(state, apex)
-        .map(freeze ->
-            "the DS in the parent %s cannot change while %s is frozen"
-                .formatted(parent.name(), freeze.area()))
+        .map(freeze -> FreezeText.dsWaits(parent.name(), freeze))
         .orElse("");
   }
 

@@ -9,9 +9,12 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.reason.Reason;
+import dev.holdfast.server.reason.Reasons;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.PlanProgress;
+import dev.holdfast.zone.NameState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,6 +54,7 @@ final class IndexComparison {
         assertThat(lists(moved.byCause(List.of(scope)))).isEqualTo(byCause(state, expected, scope));
       }
     }
+    compareReasons(state.at(now), new DriftScan(index, conditions, state, now, Optional.empty()));
     Set<DomainName> taken = new HashSet<>();
     for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
       compareProgress(
@@ -62,6 +66,21 @@ final class IndexComparison {
                   Fence.admits(plan.generation(), state.zones().at(it))
                       && taken.add(state.zones().at(it).owner()))
               .toList());
+    }
+  }
+
+  /// The cause that the index has for a name is among the reasons that explanations show there. A
+  /// report can outlast the zone cut in its name, and no query leads to such a name.
+  private static void compareReasons(State state, DriftScan survey) {
+    Reasons reasons = new Reasons(state);
+    for (DriftScan.Entry entry : entries(survey).toList()) {
+      NameState name = state.zones().at(entry.name());
+      if (!entry.key().isZone() && name.owner().equals(entry.name())) {
+        assertThat(reasons.examine(name))
+            .as("the reasons of %s", entry.name())
+            .extracting(Reason::cause)
+            .contains(survey.message(entry).getCause());
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionKind;
 import dev.holdfast.v1.ConditionObstacle;
@@ -85,8 +86,7 @@ public final class ConditionMessages {
       case REFRESH_DUE -> "";
       case NO_DEFINITION ->
           "Run an upgraded planner with the name's plan file. If one runs, 'holdfast drift' shows why its plan is not live. Until then, the store cannot let the name fail over.";
-      case FROZEN ->
-          "Failover continues when the freeze ends. 'holdfast freezes NAME' shows the freeze.";
+      case FROZEN -> FreezeText.FAILOVER_WAITS;
       case GUARD ->
           lacksPermissionToFailClosed(condition)
               ? "To let the name fail closed, run 'holdfast override grant --rule fail-closed --at NAME --reason TEXT'."

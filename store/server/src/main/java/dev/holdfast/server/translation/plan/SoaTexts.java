@@ -3,6 +3,7 @@ package dev.holdfast.server.translation.plan;
 import dev.holdfast.protocol.sources.SoaUpdates;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.source.FileSoa;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.zone.Soa;
@@ -116,9 +117,7 @@ public final class SoaTexts {
       case SIGNED_ELSEWHERE ->
           Optional.of(
               "The zone was imported with signatures, which cover its SOA. Sign the file, and run 'holdfast zone import'");
-      case FROZEN ->
-          Optional.of(
-              "The zone takes the file's SOA when its freeze ends; 'holdfast status' shows the freeze");
+      case FROZEN -> Optional.of(FreezeText.SOA_WAITS);
     };
   }
 

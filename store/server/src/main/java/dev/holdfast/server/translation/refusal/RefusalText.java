@@ -12,6 +12,7 @@ import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.source.VersionComparison;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -44,7 +45,6 @@ public final class RefusalText {
   private static final String CREATE_ZONE = "Create or import the zone first";
   private static final String SIGN_AGAIN =
       "Sign the zone again and import it, or grant an override that names the zone";
-  private static final String ASK_AUTHOR = "Ask the author of the freeze, then unfreeze it";
   private static final String LEAVE_OUT = "Leave the name out, or import it into its own zone";
   private static final String LIST_ROLES = "'holdfast access list' shows who has which role";
   private static final String UNSIGN = "Unsign it first, with 'holdfast zone unsign'";
@@ -377,25 +377,15 @@ public final class RefusalText {
               .then("Run 'holdfast rollout resume %s' first".formatted(it.zone()));
 
       // Freezes.
-      case Refusal.Frozen it when it.freeze().isOfRollBack() ->
-          text("%s was %s", it.freeze().area(), frozenBy(it.freeze()))
-              .withoutRule()
-              .then(
-                  "Failover and manual changes continue. When the plan is corrected, end the freeze with 'holdfast unfreeze'");
-      case Refusal.Frozen it when isOfExactly(it.freeze(), it.name()) ->
-          text("%s was %s", it.name(), frozenBy(it.freeze())).withoutRule().then(ASK_AUTHOR);
       case Refusal.Frozen it ->
-          text(
-                  "%s cannot change, because %s was %s",
-                  it.name(), it.freeze().area(), frozenBy(it.freeze()))
+          text("%s", FreezeText.refuses(it.freeze(), it.name(), frozenBy(it.freeze())))
               .withoutRule()
-              .then(ASK_AUTHOR);
+              .then(FreezeText.afterRefusal(it.freeze()));
       case Refusal.AlreadyFrozen it ->
-          text("%s was already %s", it.freeze().area(), frozenBy(it.freeze()))
+          text("%s", FreezeText.exists(it.freeze(), frozenBy(it.freeze())))
               .withoutRule()
-              .then("Unfreeze it first to freeze it again");
-      case Refusal.NotFrozen it ->
-          text("there is no freeze of %s", it.area()).then("'holdfast freezes' lists the freezes");
+              .then(FreezeText.END_BEFORE_NEXT);
+      case Refusal.NotFrozen it -> text("%s", FreezeText.missing(it.area())).then(FreezeText.LIST);
 
       // Zones.
       case Refusal.NoSuchZone it -> text("there is no zone %s", it.zone()).then(CREATE_ZONE);
@@ -788,15 +778,11 @@ public final class RefusalText {
         .then("List the record sets to see which names exist");
   }
 
-  private static boolean isOfExactly(Freeze freeze, DomainName name) {
-    return freeze.area().equals(new Area.Name(name)) || freeze.area().equals(Area.zone(name));
-  }
-
   /// The end of a sentence about a freeze. The name of the rule is left out after it, because it
   /// would look like a part of the author's reason.
   private String frozenBy(Freeze freeze) {
     Change by = freeze.by();
-    return "frozen by %s at %s%s"
+    return "by %s at %s%s"
         .formatted(
             caller(by.author()), time(by.at()), by.reason().isEmpty() ? "" : ": " + by.reason());
   }

@@ -1,4 +1,4 @@
-package dev.holdfast.server.explain;
+package dev.holdfast.server.translation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

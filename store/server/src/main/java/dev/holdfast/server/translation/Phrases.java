@@ -1,4 +1,4 @@
-package dev.holdfast.server.explain;
+package dev.holdfast.server.translation;
 
 import com.google.protobuf.Timestamp;
 import dev.holdfast.dns.text.RdataText;
@@ -7,7 +7,6 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.JournalGap;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
@@ -15,31 +14,31 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// The phrases that several kinds of facts share.
-final class Phrases {
+/// The phrases that explanations and reasons share.
+public final class Phrases {
 
   private static final int MAX_LISTED = 8;
 
   private Phrases() {}
 
   /// Adds a full stop, unless the text ends with one, as it does after a name.
-  static String sentence(String text) {
+  public static String sentence(String text) {
     return text.endsWith(".") ? text : text + ".";
   }
 
-  static String list(List<String> items) {
+  public static String list(List<String> items) {
     return items.size() <= MAX_LISTED
         ? String.join(", ", items)
         : "%s and %d more".formatted(list(items.subList(0, MAX_LISTED)), items.size() - MAX_LISTED);
   }
 
   /// Long values, such as keys, are cut.
-  static String values(RecordType type, List<Rdata> values) {
+  public static String values(RecordType type, List<Rdata> values) {
     return list(values.stream().map(it -> Excerpt.of(RdataText.print(type, it))).toList());
   }
 
   /// The desired state of one type, such as `A 192.0.2.1 (TTL 60)`.
-  static String wanted(RecordType type, Wanted wanted) {
+  public static String wanted(RecordType type, Wanted wanted) {
     String name = TypeText.print(type);
     return wanted
         .definition()
@@ -62,15 +61,15 @@ final class Phrases {
         .orElse("no %s records".formatted(name));
   }
 
-  static String time(Instant time) {
+  public static String time(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  static String time(Timestamp time) {
+  public static String time(Timestamp time) {
     return time(Instant.ofEpochSecond(time.getSeconds()));
   }
 
-  static String gap(JournalGap gap) {
+  public static String gap(JournalGap gap) {
     return "The journal lacks the changes%s until %s%s"
         .formatted(
             gap.hasSince() ? " from " + time(gap.getSince()) : "",
@@ -81,7 +80,7 @@ final class Phrases {
   }
 
   /// Such as `by ada at 2026-01-31T12:00:00Z: maintenance`.
-  static String by(Change change) {
+  public static String by(Change change) {
     return "by %s at %s%s"
         .formatted(
             change.author(),
@@ -89,13 +88,18 @@ final class Phrases {
             change.reason().isEmpty() ? "" : ": " + reason(change.reason()));
   }
 
+  /// Such as `by ada: maintenance`, for a list that has the time in a column of its own.
+  public static String byWhom(Change change) {
+    return "by " + change.author() + (change.reason().isEmpty() ? "" : ": " + change.reason());
+  }
+
   /// A stored reason for display. That of a restore has the time of its backup with nanoseconds.
-  static String reason(String stored) {
+  public static String reason(String stored) {
     return stored.replaceAll("(T\\d\\d:\\d\\d:\\d\\d)\\.\\d+Z", "$1Z");
   }
 
   /// Puts a name and its zone into advice that is written for lists of many names.
-  static String advice(String template, NameState name) {
+  public static String advice(String template, NameState name) {
     return Advice.of(template)
         .with("ZONE", name.zone().orElseThrow().name())
         .with("NAME", name.owner())

@@ -1,0 +1,8 @@
+/// Why a name is not in its desired state, as typed values and in words.
+///
+/// [Reasons] reads the [Reason]s from a state, and [ReasonText] words them. Drift, explanations,
+/// effects and the overview filter these lists.
+///
+/// Invariant: this package has no rule of the store. It reads what the state has, and asks
+/// [dev.holdfast.protocol.plans.PlanPreview] what a write would do.
+package dev.holdfast.server.reason;
