@@ -1,5 +1,6 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.protocol.delta.StateDelta;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
@@ -97,15 +98,29 @@ public interface Replica extends AutoCloseable {
   /// requests, and then there are as many steps. An installed snapshot is one step without events
   /// whose `before` and `after` are both the new state: its `before` is not the `after` of the step
   /// before it.
-  record Step(State before, State after, List<Event> events, Optional<Answered> answered) {
+  ///
+  /// @param delta computed once, and shared by all listeners. A listener that keeps something
+  ///   derived from the state asks for [StateDelta#since] its last state, which also covers a
+  ///   snapshot
+  record Step(StateDelta delta, List<Event> events, Optional<Answered> answered) {
     /// A step without a request.
     public Step(State before, State after, List<Event> events) {
-      this(before, after, events, Optional.empty());
+      this(StateDelta.between(before, after), events, Optional.empty());
     }
 
     public static Step of(State before, Request request, dev.holdfast.protocol.state.Step step) {
       return new Step(
-          before, step.state(), step.events(), Optional.of(new Answered(request, step.reply())));
+          StateDelta.between(before, step.state()),
+          step.events(),
+          Optional.of(new Answered(request, step.reply())));
+    }
+
+    public State before() {
+      return delta.before();
+    }
+
+    public State after() {
+      return delta.after();
     }
   }
 

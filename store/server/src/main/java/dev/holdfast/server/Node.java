@@ -211,7 +211,7 @@ public final class Node implements AutoCloseable {
                   journal.add(step);
                   backends.add(step);
                   lostPlanners.add(step.after().planners());
-                  history.add(step.after().zones());
+                  history.add(step.delta().zones());
                 }));
     dropCaches = replica::dropCaches;
     changes.beginAt(replica.applied().state().revision());

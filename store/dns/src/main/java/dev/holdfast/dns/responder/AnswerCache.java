@@ -1,6 +1,18 @@
 package dev.holdfast.dns.responder;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -79,7 +91,7 @@ public final class AnswerCache {
     Zones before = current.zones.get();
     if (before != next) {
       AnswerTable answers = current.answers;
-      if (before == null || !forgetChanges(ChangedNames.between(before, next))) {
+      if (before == null || !forgetChanges(ChangedNames.of(ZonesDelta.between(before, next)))) {
         forgetZones();
         answers = new AnswerTable(answers.slots());
       }
@@ -269,8 +281,7 @@ public final class AnswerCache {
     }
   }
 
-  /// The difference between two versions of all zones, from which the cache learns which answers to
-  /// invalidate.
+  /// The names and zones whose answers a [ZonesDelta] invalidates.
   private static final class ChangedNames {
 
     /// If more names than this have changed, the whole cache is dropped instead of searched.
@@ -284,13 +295,35 @@ public final class AnswerCache {
     /// @param before what the name held in the earlier version
     record Changed(DomainName name, RecordSets before) {}
 
-    static ChangedNames between(Zones before, Zones after) {
+    static ChangedNames of(ZonesDelta delta) {
       ChangedNames changed = new ChangedNames();
-      changed.everything = before.apexes() != after.apexes();
-      if (!changed.everything) {
-        before.byName().differences(after.byName(), changed::zone);
+      // After the installation of a snapshot, this saves a walk through all names.
+      changed.everything = delta.touchesApexes();
+      for (ZoneChange change : delta.changes()) {
+        if (!changed.everything) {
+          changed.add(change);
+        }
       }
       return changed;
+    }
+
+    private void add(ZoneChange change) {
+      switch (change) {
+        case ZoneCreated _, ZoneDeleted _ -> everything = true;
+        case SoaChanged it -> zone(it);
+        case SigningChanged it -> zone(it);
+        case NamesWritten it -> {
+          zone(it);
+          it.forEach((name, was, is) -> name(it.apex(), name, contents(was), contents(is)));
+        }
+        case FloorsChanged _,
+            GuardsChanged _,
+            RollOutChanged _,
+            OptionsChanged _,
+            UsageCounted _ -> {
+          // Answers do not show them.
+        }
+      }
     }
 
     /// Whether the whole cache must be dropped: a zone was added or removed, a delegation or a
@@ -299,7 +332,7 @@ public final class AnswerCache {
       return everything;
     }
 
-    /// The zones that have changed at all.
+    /// The zones whose records, SOA or keys have changed. A zone may be listed more than once.
     List<DomainName> zones() {
       return zones;
     }
@@ -313,19 +346,10 @@ public final class AnswerCache {
       return names;
     }
 
-    private void zone(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
-      zones.add(apex);
-      if (!areSignedAlike(before.orElseThrow(), after.orElseThrow())) {
-        resigned.add(apex);
-      }
-      if (!everything) {
-        before
-            .orElseThrow()
-            .endpoints()
-            .differences(
-                after.orElseThrow().endpoints(),
-                (name, oldEndpoint, newEndpoint) ->
-                    name(apex, name, contents(oldEndpoint), contents(newEndpoint)));
+    private void zone(ZoneChange.Edit edit) {
+      zones.add(edit.apex());
+      if (!areSignedAlike(edit.before(), edit.after())) {
+        resigned.add(edit.apex());
       }
     }
 

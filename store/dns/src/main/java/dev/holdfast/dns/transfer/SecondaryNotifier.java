@@ -3,6 +3,18 @@ package dev.holdfast.dns.transfer;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.dns.transfer.Secondary.State;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
@@ -146,8 +158,8 @@ public final class SecondaryNotifier implements AutoCloseable {
       return false;
     }
     Zones next = zones.get();
-    if (next.byName() != last.byName()) {
-      last.byName().differences(next.byName(), (apex, _, zone) -> changed(apex, zone, now));
+    if (next != last) {
+      ZonesDelta.between(last, next).changes().forEach(change -> follow(change, now));
       last = next;
     }
     while (!due.isEmpty() && due.first().due - now <= 0) {
@@ -159,6 +171,23 @@ public final class SecondaryNotifier implements AutoCloseable {
       }
     }
     return !entries.isEmpty();
+  }
+
+  private void follow(ZoneChange change, long now) {
+    switch (change) {
+      case ZoneCreated(Zone zone) -> changed(zone.name(), Optional.of(zone), now);
+      case ZoneDeleted it -> changed(it.apex(), Optional.empty(), now);
+      case SoaChanged it -> changed(it.apex(), Optional.of(it.after()), now);
+      case NamesWritten _,
+          FloorsChanged _,
+          GuardsChanged _,
+          SigningChanged _,
+          RollOutChanged _,
+          OptionsChanged _,
+          UsageCounted _ -> {
+        // Each change that secondaries can see comes with a new serial.
+      }
+    }
   }
 
   /// A new entry begins with a query for the serial and not with NOTIFY, because after a change of

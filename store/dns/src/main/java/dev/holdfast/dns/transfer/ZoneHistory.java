@@ -4,6 +4,18 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.signing.Signing;
@@ -112,11 +124,9 @@ public final class ZoneHistory {
 
   /// Records the next version of the zones. It must be called for every version, because a client
   /// may have any of them.
-  public synchronized void add(Zones next) {
-    if (last.byName() != next.byName()) {
-      last.byName().differences(next.byName(), this::add);
-    }
-    last = next;
+  public synchronized void add(ZonesDelta step) {
+    step.since(last).changes().forEach(this::add);
+    last = step.after();
     while (entries > maxEntries) {
       Change oldest = oldestFirst.remove();
       entries -= oldest.entries();
@@ -127,23 +137,38 @@ public final class ZoneHistory {
     }
   }
 
-  private void add(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
-    if (before.isEmpty() || after.isEmpty()) {
-      changes.remove(apex);
-      transferred.remove(apex);
-      interrupted.remove(apex);
-      return;
+  private void add(ZoneChange change) {
+    switch (change) {
+      case ZoneCreated _, ZoneDeleted _ -> {
+        changes.remove(change.apex());
+        transferred.remove(change.apex());
+        interrupted.remove(change.apex());
+      }
+      case SoaChanged it -> addVersion(it);
+      case NamesWritten _,
+          FloorsChanged _,
+          GuardsChanged _,
+          SigningChanged _,
+          RollOutChanged _,
+          OptionsChanged _,
+          UsageCounted _ -> {
+        // Each change that secondaries can see comes with a new serial.
+      }
     }
+  }
+
+  private void addVersion(SoaChanged soa) {
+    DomainName apex = soa.apex();
     if (!transferred.contains(apex) && !hasSecondaries.test(apex)) {
       return;
     }
-    Zone from = before.get();
-    Zone to = after.get();
-    if (from.serial().equals(to.serial()) || interrupted.remove(apex)) {
+    if (!soa.changesSerial() || interrupted.remove(apex)) {
       return;
     }
+    Zone from = soa.before();
+    Zone to = soa.after();
     Names names = new Names();
-    from.endpoints().differences(to.endpoints(), names::add);
+    new NamesWritten(from, to).forEach(names::add);
     if (names.entries > Math.min(maxEntries, to.answering() + 1L)) {
       changes.remove(apex);
       return;

@@ -4,6 +4,18 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -104,17 +116,14 @@ public final class ZoneView {
       return version.visible();
     }
     Set<DomainName> changed = new HashSet<>();
-    before
-        .byName()
-        .differences(
-            next.byName(),
-            (apex, was, zone) -> {
-              if (!hidden.apexes().contains(apex)) {
-                changed.add(apex);
-                followZone(next, apex, was, zone);
-              }
-            });
-    if (next.aliases() != before.aliases() || next.apexes() != before.apexes()) {
+    ZonesDelta delta = ZonesDelta.between(before, next);
+    for (ZoneChange change : delta.changes()) {
+      if (!hidden.apexes().contains(change.apex())) {
+        changed.add(change.apex());
+        follow(next, change);
+      }
+    }
+    if (delta.touchesAliases() || delta.touchesApexes()) {
       // An ALIAS does not change if a CNAME behind it moves to a public name with the same
       // addresses.
       Map.copyOf(aliases)
@@ -128,23 +137,30 @@ public final class ZoneView {
     return version.visible();
   }
 
-  private void followZone(Zones next, DomainName apex, Optional<Zone> was, Optional<Zone> zone) {
-    if (zone.isEmpty()) {
-      reduced.remove(apex);
-      aliases.values().removeIf(apex::equals);
-      exposed.values().removeIf(apex::equals);
-    } else if (was.isEmpty()) {
-      hidden.candidates(next, zone.get()).forEach(name -> followName(next, zone.get(), name));
-    } else {
-      was.get()
-          .endpoints()
-          .differences(
-              zone.get().endpoints(),
-              (name, _, _) -> {
-                followName(next, zone.get(), name);
-                Stream.concat(hidden.glueOf(was.get(), name), hidden.glueOf(zone.get(), name))
-                    .forEach(server -> followName(next, zone.get(), server));
-              });
+  private void follow(Zones next, ZoneChange change) {
+    switch (change) {
+      case ZoneDeleted it -> {
+        reduced.remove(it.apex());
+        aliases.values().removeIf(it.apex()::equals);
+        exposed.values().removeIf(it.apex()::equals);
+      }
+      case ZoneCreated(Zone zone) ->
+          hidden.candidates(next, zone).forEach(name -> followName(next, zone, name));
+      case NamesWritten it ->
+          it.forEach((name, _, _) -> {
+            followName(next, it.after(), name);
+            Stream.concat(hidden.glueOf(it.before(), name), hidden.glueOf(it.after(), name))
+                .forEach(server -> followName(next, it.after(), server));
+          });
+      case SoaChanged _,
+          FloorsChanged _,
+          GuardsChanged _,
+          SigningChanged _,
+          RollOutChanged _,
+          OptionsChanged _,
+          UsageCounted _ -> {
+        // They hide no record, and the view takes them over with the zone.
+      }
     }
   }
 

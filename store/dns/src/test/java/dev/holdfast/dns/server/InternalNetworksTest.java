@@ -18,6 +18,7 @@ import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -128,7 +129,7 @@ class InternalNetworksTest {
 
   private void publish(Zone zone) {
     zones = Zones.NONE.with(zone);
-    history.add(zones);
+    history.add(ZonesDelta.between(zones, zones));
     signer.check(zones, Optional.empty());
   }
 

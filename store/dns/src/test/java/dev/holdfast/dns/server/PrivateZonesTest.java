@@ -20,6 +20,7 @@ import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
@@ -120,7 +121,7 @@ class PrivateZonesTest {
 
   private void publish(Zone zone) {
     zones = Zones.of(zones.with(zone).byName());
-    history.add(zones);
+    history.add(ZonesDelta.between(zones, zones));
     signer.check(zones, Optional.empty());
   }
 

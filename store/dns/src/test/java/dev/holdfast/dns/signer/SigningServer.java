@@ -10,6 +10,7 @@ import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneViews;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
 import dev.holdfast.signing.Signing;
@@ -110,7 +111,7 @@ public final class SigningServer implements AutoCloseable {
 
   void publish(Zone zone) {
     zones = zones.with(zone);
-    history.add(zones);
+    history.add(ZonesDelta.between(zones, zones));
     check();
   }
 

@@ -19,6 +19,7 @@ import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -92,7 +93,7 @@ class TransferTest {
   }
 
   private void publish(Zones next) {
-    history.add(next);
+    history.add(ZonesDelta.between(zones.get(), next));
     zones.set(next);
   }
 

@@ -1,7 +1,22 @@
 package dev.holdfast.server.backend;
 
-import dev.holdfast.backend.BackendReports;
-import dev.holdfast.backend.Verdicts;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.health.BackendVerdicts;
 import java.time.Instant;
@@ -23,33 +38,51 @@ public final class BackendHistory {
 
   private final ChangedChecks changedChecks = new ChangedChecks();
   private final Map<String, List<Change>> byCheck = new HashMap<>();
-  private BackendReports lastReports = BackendReports.NONE;
-  private Verdicts lastVerdicts = Verdicts.NONE;
+  private State last = State.EMPTY;
 
   /// Adds an applied step.
   public synchronized void add(Replica.Step step) {
-    changedChecks.advance(step.after());
-    BackendReports reports = step.after().backends();
-    Verdicts verdicts = step.after().verdicts();
-    if (reports == lastReports && verdicts == lastVerdicts) {
-      return;
+    changedChecks.advance(step.delta());
+    for (StateChange change : step.delta().since(last).changes()) {
+      switch (change) {
+        case HealthChanged it -> add(it);
+        case ZoneChange _,
+            RulesChanged _,
+            PlansChanged _,
+            FreezesChanged _,
+            OverridesChanged _,
+            DrainsChanged _,
+            RolesChanged _,
+            TokensChanged _,
+            PlannersChanged _,
+            SourcesChanged _,
+            RejectionsChanged _,
+            ProvidersChanged _,
+            CommandsRecorded _,
+            ClockMoved _ -> {
+          // They change no report and no vote.
+        }
+      }
     }
+    last = step.after();
+  }
+
+  private void add(HealthChanged change) {
+    State state = change.after();
     Set<String> changed = new HashSet<>();
-    lastReports.differences(reports, (_, check) -> changed.add(check));
-    lastVerdicts.byCheck().differences(verdicts.byCheck(), (check, _, _) -> changed.add(check));
-    Instant now = step.after().clock();
-    BackendVerdicts shown = new BackendVerdicts(step.after(), now);
+    change.forEachResult((_, check) -> changed.add(check));
+    change.forEachBallot(changed::add);
+    Instant now = state.clock();
+    BackendVerdicts shown = new BackendVerdicts(state, now);
     List<Change> up = List.of(new Change(now, false));
     List<Change> down = List.of(new Change(now, true));
     for (String check : changed) {
-      if (reports.has(check) || verdicts.byCheck().containsKey(check)) {
+      if (state.backends().has(check) || state.verdicts().byCheck().containsKey(check)) {
         byCheck.merge(check, shown.isDown(check) ? down : up, BackendHistory::joined);
       } else {
         byCheck.remove(check);
       }
     }
-    lastReports = reports;
-    lastVerdicts = verdicts;
   }
 
   private static List<Change> joined(List<Change> earlier, List<Change> next) {

@@ -6,6 +6,32 @@ import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.mapping.Field;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.ReporterRoles;
 import dev.holdfast.server.translation.health.BackendVerdicts;
@@ -79,19 +105,56 @@ final class ChangedChecks {
     }
   }
 
-  /// Adds the changes that led to `state`, unless a later state has been added.
-  synchronized void advance(State state) {
+  /// Adds the changes that led to the end of `step`, unless a later state has been added.
+  synchronized void advance(StateDelta step) {
+    State state = step.after();
     if (last.isPresent() && last.get().revision() >= state.revision()) {
       return;
     }
     Optional<State> before = last;
     last = Optional.of(state);
-    if (before.isEmpty() || hasOtherVoters(before.get(), state)) {
+    if (before.isEmpty()) {
       forgetUpTo(state.revision());
-    } else if (before.get().backends() != state.backends()
-        || before.get().verdicts() != state.verdicts()) {
-      add(before.get(), state);
+      return;
     }
+    StateDelta delta = step.since(before.get());
+    boolean mayChangeVoters = false;
+    for (StateChange change : delta.changes()) {
+      switch (change) {
+        case HealthChanged it -> add(it);
+        case RolesChanged _, ZoneCreated _, ZoneDeleted _ -> mayChangeVoters = true;
+        case NamesWritten _,
+            SoaChanged _,
+            FloorsChanged _,
+            GuardsChanged _,
+            SigningChanged _,
+            RollOutChanged _,
+            OptionsChanged _,
+            UsageCounted _,
+            RulesChanged _,
+            PlansChanged _,
+            FreezesChanged _,
+            OverridesChanged _,
+            DrainsChanged _,
+            TokensChanged _,
+            PlannersChanged _,
+            SourcesChanged _,
+            RejectionsChanged _,
+            ProvidersChanged _,
+            CommandsRecorded _,
+            ClockMoved _ -> {
+          // They change no report and no vote.
+        }
+      }
+    }
+    if (mayChangeVoters && hasOtherVoters(delta.before(), state)) {
+      forgetUpTo(state.revision());
+    }
+  }
+
+  /// Adds the changes that led to `state`, for a reader that has it before the listeners do.
+  void advance(State state) {
+    advance(StateDelta.between(state, state));
   }
 
   /// Whether the set of callers whose votes count has changed. That does not matter if all planners
@@ -105,26 +168,19 @@ final class ChangedChecks {
             > 1;
   }
 
-  private void add(State before, State after) {
+  private void add(HealthChanged change) {
+    State before = change.before();
+    State after = change.after();
     Map<String, List<String>> byPlanner = new HashMap<>();
-    before
-        .backends()
-        .differences(
-            after.backends(),
-            (planner, check) ->
-                byPlanner.computeIfAbsent(planner, _ -> new ArrayList<>()).add(check));
+    change.forEachResult(
+        (planner, check) -> byPlanner.computeIfAbsent(planner, _ -> new ArrayList<>()).add(check));
     Set<String> reported = new HashSet<>();
     byPlanner.values().forEach(reported::addAll);
-    before
-        .verdicts()
-        .byCheck()
-        .differences(
-            after.verdicts().byCheck(),
-            (check, _, _) -> {
-              if (!reported.contains(check)) {
-                byPlanner.computeIfAbsent(NO_PLANNER, _ -> new ArrayList<>()).add(check);
-              }
-            });
+    change.forEachBallot(check -> {
+      if (!reported.contains(check)) {
+        byPlanner.computeIfAbsent(NO_PLANNER, _ -> new ArrayList<>()).add(check);
+      }
+    });
     long size =
         byPlanner.values().stream().flatMap(List::stream).mapToLong(ChangedChecks::size).sum();
     // If a snapshot has skipped revisions, another node may have shown a vote that came and went.

@@ -1,7 +1,18 @@
 package dev.holdfast.server.backend;
 
-import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -38,33 +49,43 @@ public final class DefinedPools {
     public synchronized DefinedPools of(Zones zones) {
       DefinedPools pools =
           Optional.ofNullable(last.get())
-              .filter(it -> haveSameDefinitions(it.zones(), zones))
+              .filter(it ->
+                  ZonesDelta.between(it.zones(), zones).changes().stream()
+                      .noneMatch(Cache::changesDefinitions))
               .map(Entry::pools)
               .orElseGet(() -> new DefinedPools(zones.all()));
       last = new SoftReference<>(new Entry(zones, pools));
       return pools;
     }
 
-    private static boolean haveSameDefinitions(Zones before, Zones after) {
-      AtomicBoolean same = new AtomicBoolean(true);
-      before
-          .byName()
-          .differences(
-              after.byName(),
-              (_, one, other) ->
-                  endpoints(one)
-                      .differences(
-                          endpoints(other),
-                          (_, was, is) -> {
-                            if (!definition(was).equals(definition(is))) {
-                              same.set(false);
-                            }
-                          }));
-      return same.get();
+    private static boolean changesDefinitions(ZoneChange change) {
+      return switch (change) {
+        case ZoneCreated(Zone zone) -> hasDefinitions(zone);
+        case ZoneDeleted(Zone zone) -> hasDefinitions(zone);
+        case NamesWritten it -> redefines(it);
+        case SoaChanged _,
+            FloorsChanged _,
+            GuardsChanged _,
+            SigningChanged _,
+            RollOutChanged _,
+            OptionsChanged _,
+            UsageCounted _ ->
+            false;
+      };
     }
 
-    private static SortedTable<DomainName, Endpoint> endpoints(Optional<Zone> zone) {
-      return zone.map(Zone::endpoints).orElse(SortedTable.empty());
+    private static boolean hasDefinitions(Zone zone) {
+      return zone.endpoints().values().stream().anyMatch(it -> !it.live().definition().isEmpty());
+    }
+
+    private static boolean redefines(NamesWritten names) {
+      AtomicBoolean found = new AtomicBoolean();
+      names.forEach((_, was, is) -> {
+        if (!definition(was).equals(definition(is))) {
+          found.set(true);
+        }
+      });
+      return found.get();
     }
 
     private static Definition definition(Optional<Endpoint> endpoint) {

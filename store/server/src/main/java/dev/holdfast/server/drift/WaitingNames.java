@@ -4,21 +4,41 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardOverride;
-import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.delta.HealthChanged;
 import dev.holdfast.protocol.delta.StateChange;
-import dev.holdfast.protocol.refresh.CheckChanges;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.rollout.RollOut;
-import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.ZoneSettings;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
@@ -30,8 +50,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The index of the names at which plans wait, and of those that are reported, rolled back or
 /// frozen. One instance serves all threads of a node.
@@ -43,29 +63,6 @@ import java.util.function.Predicate;
 ///
 /// Readers may skip states, and may bring an older state than the previous reader did.
 public final class WaitingNames {
-
-  /// All that a range reads of a zone beside its endpoints, and the settings by which its dry runs
-  /// are judged.
-  private record ZoneRules(
-      long floor,
-      FloorsBelow floorsBelow,
-      GuardSettings guards,
-      Map<DomainName, GuardSettings> guardsAt,
-      Optional<RollOutPolicy> policy,
-      Optional<RollOut.Phase> phase,
-      boolean isSigned) {
-    static ZoneRules of(Zone zone) {
-      ZoneSettings settings = zone.settings();
-      return new ZoneRules(
-          zone.floor(),
-          zone.floorsBelow(),
-          settings.guards(),
-          settings.guardsAt(),
-          settings.rollOutPolicy(),
-          zone.rollOut().map(RollOut::phase),
-          zone.signing().isPresent());
-    }
-  }
 
   private final int rangeSize;
   private final LongAdder work = new LongAdder();
@@ -135,7 +132,7 @@ public final class WaitingNames {
   }
 
   private void moveTo(State next) {
-    last.ifPresent(before -> new Move(before, next).mark());
+    last.ifPresent(before -> new Move(StateDelta.between(before, next)).mark());
     last = Optional.of(next);
   }
 
@@ -189,9 +186,10 @@ public final class WaitingNames {
     ranges.values().stream().filter(condition).forEach(it -> markAt(it.start()));
   }
 
-  /// Finds what the differences between two states make stale.
+  /// Finds what the changes between two states make stale.
   private final class Move {
 
+    private final StateDelta delta;
     private final State before;
     private final State after;
     private final Set<DomainName> writtenBranches = new HashSet<>();
@@ -199,12 +197,19 @@ public final class WaitingNames {
     /// Without a dry run to keep, news are assumed instead of searched for.
     private final boolean hasTrials;
 
+    /// The zones that are stale as a whole, so that their names need no look.
+    private final Set<DomainName> staleZones = new HashSet<>();
+
+    private boolean changesOverrides;
+    private boolean changesFacts;
     private boolean changesLinks;
 
-    Move(State before, State after) {
-      this.before = before;
-      this.after = after;
+    Move(StateDelta delta) {
+      this.delta = delta;
+      this.before = delta.before();
+      this.after = delta.after();
       this.hasTrials = hasTrials();
+      this.changesFacts = !hasTrials;
       this.changesLinks = !hasTrials;
     }
 
@@ -220,40 +225,66 @@ public final class WaitingNames {
     }
 
     void mark() {
-      if (!before.rules().equals(after.rules())
-          || before.freezes().store().isPresent() != after.freezes().store().isPresent()) {
-        markWithin(DomainName.ROOT);
-      }
-      if (before.plans().byGeneration() != after.plans().byGeneration()) {
-        ofPlans();
-      }
-      before.zones().byName().differences(after.zones().byName(), this::ofZone);
-      differences(before.freezes().zones(), after.freezes().zones(), WaitingNames.this::markWithin);
-      differences(
-          before.freezes().endpoints(), after.freezes().endpoints(), WaitingNames.this::markAt);
-      before
-          .rejections()
-          .byName()
-          .differences(after.rejections().byName(), (owner, _, _) -> markAt(owner));
-      ofReports();
-      new StateChange.SourcesChanged(before.sources(), after.sources())
-          .forEachRolledBack(WaitingNames.this::markAt);
+      delta.changes().forEach(this::mark);
       versions =
-          versions.next(
-              changesOverrides(),
-              !hasTrials || changesFacts(),
-              changesLinks || writesPlannedBranch());
+          versions.next(changesOverrides, changesFacts, changesLinks || writesPlannedBranch());
     }
 
-    private void ofPlans() {
-      for (Plan.Sealed gone : sealedOnlyIn(before, after)) {
+    private void mark(StateChange change) {
+      switch (change) {
+        case ZoneCreated it -> ofZoneCut(it.apex());
+        case ZoneDeleted it -> ofZoneCut(it.apex());
+        case FloorsChanged it -> ofZoneRules(it.apex());
+        case GuardsChanged it -> ofZoneRules(it.apex());
+        case RollOutChanged it -> ofRollOut(it.before(), it.after());
+        case SigningChanged it -> ofSigning(it.before(), it.after());
+        case NamesWritten it -> ofNames(it);
+        case RulesChanged _ -> markWithin(DomainName.ROOT);
+        case PlansChanged it -> ofPlans(it);
+        case FreezesChanged it -> ofFreezes(it);
+        case RejectionsChanged it -> it.forEach((owner, _, _) -> markAt(owner));
+        case SourcesChanged it -> it.forEachRolledBack(WaitingNames.this::markAt);
+        case PlannersChanged it -> ofReports(it);
+        case RolesChanged _ -> {
+          markIf(NameRange::hasReports);
+          changesFacts = true;
+        }
+        case OverridesChanged(var began, var ended) ->
+            changesOverrides =
+                Stream.concat(began.stream(), ended.stream()).anyMatch(GuardOverride::forEnactors);
+        case DrainsChanged(var began, var ended) ->
+            changesFacts |= !began.isEmpty() || !ended.isEmpty();
+        case HealthChanged it -> changesFacts = changesFacts || it.changesFacts();
+        case UsageCounted _, ClockMoved _ -> {
+          // PlanObstacles tries a witness of each refusal again, which covers budgets and windows.
+        }
+        case SoaChanged _,
+            OptionsChanged _,
+            TokensChanged _,
+            ProvidersChanged _,
+            CommandsRecorded _ -> {
+          // Neither a range nor a dry run depends on them.
+        }
+      }
+    }
+
+    private void ofFreezes(FreezesChanged freezes) {
+      if (freezes.changesStore()) {
+        markWithin(DomainName.ROOT);
+      }
+      freezes.forEachZone(WaitingNames.this::markWithin);
+      freezes.forEachName(WaitingNames.this::markAt);
+    }
+
+    private void ofPlans(PlansChanged plans) {
+      for (Plan.Sealed gone : plans.unsealed()) {
         if (!finished.remove(gone.generation())) {
           markIf(it -> it.readPlans().contains(gone.generation()));
           // New names of other plans may have waited for a parent in this one.
           changesLinks = true;
         }
       }
-      for (Plan.Sealed added : sealedOnlyIn(after, before)) {
+      for (Plan.Sealed added : plans.sealed()) {
         SortedTable<DomainName, RecordSets> names = added.contents().endpoints();
         Optional<DomainName> next = first(names);
         while (next.isPresent()) {
@@ -265,41 +296,53 @@ public final class WaitingNames {
       }
     }
 
-    private static List<Plan.Sealed> sealedOnlyIn(State one, State other) {
-      return one.plans().sealedNewestFirst().stream()
-          .filter(it -> other.plans().byGeneration().get(it.generation()) != it)
-          .toList();
-    }
-
     private static Optional<DomainName> first(Map<DomainName, ?> names) {
       return names.keySet().stream().findFirst();
     }
 
-    private void ofZone(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
-      if (!was.map(ZoneRules::of).equals(is.map(ZoneRules::of))) {
-        markWithin(apex);
-        // The fences of a deleted zone are gone, so its plans may wait again.
-        finished.clear();
-        changesLinks = true;
-        if (was.isPresent() != is.isPresent()) {
-          markIf(it -> hasTargetNear(it, apex));
-        }
+    private void ofZoneCut(DomainName apex) {
+      ofZoneRules(apex);
+      markIf(it -> hasTargetNear(it, apex));
+    }
+
+    /// Takes in a change of what all ranges of a zone read, or of the settings by which their dry
+    /// runs are judged.
+    private void ofZoneRules(DomainName apex) {
+      staleZones.add(apex);
+      markWithin(apex);
+      // The fences of a deleted zone are gone, so its plans may wait again.
+      finished.clear();
+      changesLinks = true;
+    }
+
+    private void ofRollOut(Zone was, Zone is) {
+      if (!was.settings().rollOutPolicy().equals(is.settings().rollOutPolicy())
+          || !was.rollOut().map(RollOut::phase).equals(is.rollOut().map(RollOut::phase))) {
+        ofZoneRules(is.name());
+      }
+    }
+
+    private void ofSigning(Zone was, Zone is) {
+      if (was.signing().isPresent() != is.signing().isPresent()) {
+        ofZoneRules(is.name());
+      } else {
+        // The DS in the outer zone follows the keys.
+        markAt(is.name());
+      }
+    }
+
+    private void ofNames(NamesWritten names) {
+      DomainName apex = names.apex();
+      if (staleZones.contains(apex)) {
         return;
       }
-      Zone old = was.orElseThrow();
-      Zone next = is.orElseThrow();
-      if (Signatures.areIn(old) != Signatures.areIn(next)) {
+      if (Signatures.areIn(names.before()) != Signatures.areIn(names.after())) {
         markWithin(apex);
       }
-      if (!old.signing().equals(next.signing())) {
-        // The DS in the outer zone follows the keys.
-        markAt(apex);
-      }
-      old.endpoints()
-          .differences(
-              next.endpoints(),
-              (owner, gone, added) ->
-                  ofName(apex, new NameState(owner, was, gone), new NameState(owner, is, added)));
+      Optional<Zone> was = Optional.of(names.before());
+      Optional<Zone> is = Optional.of(names.after());
+      names.forEach((owner, gone, added) ->
+          ofName(apex, new NameState(owner, was, gone), new NameState(owner, is, added)));
     }
 
     /// Whether a new or deleted zone may put a planned target into another branch.
@@ -342,63 +385,19 @@ public final class WaitingNames {
               .anyMatch(it -> !it.isEmpty() && writtenBranches.stream().anyMatch(it::contains));
     }
 
-    private void ofReports() {
-      Map<String, PlannerStatus> was = before.planners().byKey();
-      Map<String, PlannerStatus> is = after.planners().byKey();
-      if (changesRoles()
-          || !was.keySet().equals(is.keySet())
+    private void ofReports(PlannersChanged planners) {
+      Map<String, PlannerStatus> was = planners.before().byKey();
+      Map<String, PlannerStatus> is = planners.after().byKey();
+      if (!was.keySet().equals(is.keySet())
           || is.keySet().stream().anyMatch(it -> countsOtherwise(was.get(it), is.get(it)))) {
         markIf(NameRange::hasReports);
       }
-      is.forEach((planner, status) ->
-          Optional.ofNullable(was.get(planner))
-              .map(PlannerStatus::names)
-              .orElseGet(SortedTable::empty)
-              .differences(
-                  status.names(),
-                  (owner, old, next) -> {
-                    if (!old.equals(next)) {
-                      markAt(owner);
-                    }
-                  }));
+      planners.forEachName(WaitingNames.this::markAt);
     }
 
     private boolean countsOtherwise(PlannerStatus was, PlannerStatus is) {
       return was.isSilent(before.clock()) != is.isSilent(after.clock())
           || (was.zones() != is.zones() && !was.zones().keySet().equals(is.zones().keySet()));
-    }
-
-    private boolean changesRoles() {
-      return before.access().enabled() != after.access().enabled()
-          || before.access().grants() != after.access().grants();
-    }
-
-    private boolean changesOverrides() {
-      return !forEnactors(before).equals(forEnactors(after));
-    }
-
-    private static List<GuardOverride> forEnactors(State state) {
-      return state.overrides().values().stream()
-          .filter(it -> it.forEnactors() && !it.isExpired(state.clock()))
-          .toList();
-    }
-
-    private boolean changesFacts() {
-      return changesRoles()
-          || !before.drains().inForce(before.clock()).equals(after.drains().inForce(after.clock()))
-          || CheckChanges.exist(before, after);
-    }
-
-    private static <V> void differences(
-        Map<DomainName, V> was, Map<DomainName, V> is, Consumer<DomainName> visitor) {
-      if (was != is) {
-        was.forEach((name, value) -> {
-          if (!value.equals(is.get(name))) {
-            visitor.accept(name);
-          }
-        });
-        is.keySet().stream().filter(it -> !was.containsKey(it)).forEach(visitor);
-      }
     }
   }
 }

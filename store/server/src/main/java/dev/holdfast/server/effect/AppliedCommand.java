@@ -4,6 +4,18 @@ import dev.holdfast.access.Area;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
@@ -14,6 +26,7 @@ import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,20 +91,28 @@ public record AppliedCommand(
   /// with the differences, and not with the store.
   List<EndpointUpdate> writtenUntil(State later) {
     List<EndpointUpdate> written = new ArrayList<>();
-    before
-        .zones()
-        .byName()
-        .differences(
-            later.zones().byName(),
-            (apex, zone, changed) ->
-                zone.orElseThrow()
-                    .endpoints()
-                    .differences(
-                        changed.orElseThrow().endpoints(),
-                        (owner, was, is) ->
-                            is.ifPresent(it ->
-                                written.add(
-                                    new EndpointUpdate(new NameState(owner, zone, was), it)))));
+    for (ZoneChange change : ZonesDelta.between(before.zones(), later.zones()).changes()) {
+      switch (change) {
+        case NamesWritten names -> {
+          Optional<Zone> zone = Optional.of(names.before());
+          names.forEach((owner, was, is) ->
+              is.ifPresent(
+                  it -> written.add(new EndpointUpdate(new NameState(owner, zone, was), it))));
+        }
+        case ZoneCreated _, ZoneDeleted _ ->
+            throw new IllegalStateException(
+                "effects cannot describe the creation or deletion of " + change.apex());
+        case SoaChanged _,
+            FloorsChanged _,
+            GuardsChanged _,
+            SigningChanged _,
+            RollOutChanged _,
+            OptionsChanged _,
+            UsageCounted _ -> {
+          // They write no endpoint.
+        }
+      }
+    }
     return written;
   }
 }

@@ -11,6 +11,17 @@ import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -41,7 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Turns one applied step into the lines of its entry. Changes come from a comparison of the two
+/// Turns one applied step into the lines of its entry. Changes come from the delta of the two
 /// states, so no command can change a name unseen. A line takes only names from the command, which
 /// may also hold keys and tokens.
 final class Entries {
@@ -97,7 +108,7 @@ final class Entries {
   }
 
   private void writeLines() throws IOException {
-    step.before().zones().byName().differences(step.after().zones().byName(), this::compareZones);
+    step.delta().zones().changes().forEach(this::add);
     head.setChangedNameCount(changed.size());
     Map<DomainName, String> mentioned = mentioned(step.answered().orElseThrow());
     for (Changed one : changed) {
@@ -141,23 +152,35 @@ final class Entries {
     return line.build();
   }
 
-  private void compareZones(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
-    if (before.isPresent() && after.isPresent()) {
-      before
-          .get()
-          .endpoints()
-          .differences(
-              after.get().endpoints(),
-              (owner, was, is) -> compare(step.after().zones().nameIn(apex, owner), was, is));
-      return;
+  private void add(ZoneChange change) {
+    switch (change) {
+      case NamesWritten it ->
+          it.forEach(
+              (owner, was, is) -> compare(step.after().zones().nameIn(it.apex(), owner), was, is));
+      case ZoneCreated(Zone zone) -> {
+        head.setCreatedZone(zone.name().toString());
+        addWholeZone(zone);
+      }
+      case ZoneDeleted(Zone zone) -> {
+        head.setDeletedZone(zone.name().toString());
+        addWholeZone(zone);
+      }
+      case SoaChanged _,
+          FloorsChanged _,
+          GuardsChanged _,
+          SigningChanged _,
+          RollOutChanged _,
+          OptionsChanged _,
+          UsageCounted _ -> {
+        // They change no name, and the head of the entry describes their commands.
+      }
     }
-    if (after.isPresent()) {
-      head.setCreatedZone(apex.toString());
-    } else {
-      head.setDeletedZone(apex.toString());
-    }
-    // A zone that comes or goes also hides or uncovers names of the zone around it.
-    var own = before.or(() -> after).orElseThrow().endpoints();
+  }
+
+  /// A zone that comes or goes also hides or uncovers names of the zone around it.
+  private void addWholeZone(Zone zone) {
+    DomainName apex = zone.name();
+    var own = zone.endpoints();
     Stream<DomainName> around =
         step.before().zones().zoneAbove(apex).stream()
             .flatMap(outer ->

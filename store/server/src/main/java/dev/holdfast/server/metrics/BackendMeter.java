@@ -3,11 +3,34 @@ package dev.holdfast.server.metrics;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.ReporterSession;
-import dev.holdfast.backend.Verdicts;
+import dev.holdfast.drift.Planners;
+import dev.holdfast.plan.Plans;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.ReporterRoles;
+import dev.holdfast.rejection.Rejections;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.health.BackendVerdicts;
+import dev.holdfast.source.Sources;
+import dev.holdfast.zone.Zones;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -27,10 +50,12 @@ public final class BackendMeter {
   private final Set<String> down = new HashSet<>();
   private final Set<String> disputed = new HashSet<>();
   private final Set<String> old = new HashSet<>();
-  private Verdicts verdicts = Verdicts.NONE;
   private BackendReports reports = BackendReports.NONE;
   private ReporterRoles voters = ReporterRoles.of(State.EMPTY);
   private int backends;
+
+  /// The state of the last scrape, [without its large parts][#withoutLargeParts].
+  private State last = State.EMPTY;
 
   private BackendMeter(Replica replica) {
     this.replica = replica;
@@ -96,14 +121,13 @@ public final class BackendMeter {
     Instant now = clock.isAfter(state.clock()) ? clock : state.clock();
     BackendReports next = state.backends().withoutExpired(now);
     BackendVerdicts health = new BackendVerdicts(state, now);
+    StateDelta delta = StateDelta.between(last, withoutLargeParts(state.at(now)));
     Set<String> changed = new HashSet<>();
-    reports.differences(next, (_, check) -> changed.add(check));
-    verdicts.byCheck().differences(state.verdicts().byCheck(), (check, _, _) -> changed.add(check));
-    verdicts = state.verdicts();
+    delta.changes().forEach(change -> changed.addAll(staleChecks(change)));
     for (String check : changed) {
       backends += (next.has(check) ? 1 : 0) - (reports.has(check) ? 1 : 0);
       keep(downAnywhere, check, health.isDownAnywhere(check));
-      List<Ballot> ballots = verdicts.ballots(check);
+      List<Ballot> ballots = state.verdicts().ballots(check);
       keep(
           old,
           check,
@@ -117,9 +141,44 @@ public final class BackendMeter {
       keep(down, check, health.isDown(check));
       keep(disputed, check, health.isDisputed(check));
     }
+    last = delta.after();
     reports = next;
     voters = nextVoters;
     return count.getAsInt();
+  }
+
+  private Set<String> staleChecks(StateChange change) {
+    return switch (change) {
+      case HealthChanged it -> it.touchedChecks();
+      // The format decides how votes are counted.
+      case RulesChanged _ -> downAnywhere;
+      // ReporterRoles covers both, because `last` has no zones.
+      case RolesChanged _, ZoneChange _ -> Set.of();
+      case PlansChanged _,
+          FreezesChanged _,
+          OverridesChanged _,
+          DrainsChanged _,
+          TokensChanged _,
+          PlannersChanged _,
+          SourcesChanged _,
+          RejectionsChanged _,
+          ProvidersChanged _,
+          CommandsRecorded _,
+          ClockMoved _ ->
+          Set.of();
+    };
+  }
+
+  /// Scrapes may stop at any time, and must not keep the names of an old state on the heap.
+  private static State withoutLargeParts(State state) {
+    return state
+        .with(Zones.NONE)
+        .with(Plans.NONE)
+        .with(Sources.NONE)
+        .with(Planners.NONE)
+        .with(Rejections.NONE)
+        .with(RequestTable.EMPTY)
+        .with(AuditLog.EMPTY);
   }
 
   private static void keep(Set<String> checks, String check, boolean belongs) {

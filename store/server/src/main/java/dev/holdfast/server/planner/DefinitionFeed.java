@@ -8,6 +8,32 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.StateDelta;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
@@ -108,8 +134,8 @@ public final class DefinitionFeed {
   public Page read(State state, String caller, String planner, String position) {
     Reporter reporter = new Reporter(planner, caller);
     Optional<Cursor> known =
-        take(reporter).filter(it -> it.position.equals(position) && it.canReach(state));
-    Cursor cursor = known.orElseGet(() -> new Cursor(caller));
+        take(reporter).filter(it -> it.position.equals(position) && it.advance(state));
+    Cursor cursor = known.orElseGet(() -> new Cursor(caller, state));
     List<Defined> names = cursor.next(state);
     Page page =
         new Page(
@@ -148,39 +174,30 @@ public final class DefinitionFeed {
     private State seen = State.EMPTY;
     private String position = "";
 
-    /// Whether a name was left out because the caller lost its role in the middle of a list.
+    /// Whether the planner's list cannot be corrected by changes, as when a name was left out
+    /// because the caller lost its role in the middle of the list.
     private boolean hasGap;
 
-    Cursor(String caller) {
+    Cursor(String caller, State state) {
       this.caller = caller;
+      moveTo(state);
+      // The first list has all names, whatever the roles were before.
+      hasGap = false;
     }
 
-    /// The list starts again if the caller has other roles, or has lost names to another zone. A
-    /// list that has begun is completed first, or frequent changes would keep it from ever ending.
-    boolean canReach(State state) {
-      return !unsent.isEmpty() || (!hasGap && hasSameRoles(state) && !losesNames(state));
-    }
-
-    private boolean hasSameRoles(State state) {
-      return seen.access() == state.access()
-          || DrainScopes.scopesOf(seen, caller, Role.PLANNER)
-              .equals(DrainScopes.scopesOf(state, caller, Role.PLANNER));
-    }
-
-    private boolean losesNames(State state) {
-      List<Area> apexes = new ArrayList<>();
-      if (seen.zones().apexes() != state.zones().apexes()) {
-        seen.zones()
-            .byName()
-            .differences(state.zones().byName(), (apex, _, _) -> apexes.add(new Area.Name(apex)));
+    /// Finds the names to send next, and returns false if the list has to start again. A list that
+    /// has begun is completed first, or frequent changes would keep it from ever ending.
+    boolean advance(State state) {
+      if (!unsent.isEmpty()) {
+        return true;
       }
-      return apexes.stream().anyMatch(apex -> mayPlan(seen, apex) && !mayPlan(state, apex));
+      if (!hasGap) {
+        moveTo(state);
+      }
+      return !hasGap;
     }
 
     List<Defined> next(State state) {
-      if (unsent.isEmpty()) {
-        moveTo(state);
-      }
       position = UUID.randomUUID().toString();
       List<Plan.Sealed> plans =
           seen.plans().sealedNewestFirst().stream()
@@ -247,34 +264,71 @@ public final class DefinitionFeed {
     }
 
     private void moveTo(State state) {
-      State before = seen;
+      StateDelta delta = StateDelta.between(seen, state);
       seen = state;
-      if (before.plans() != state.plans()) {
-        addPlansOnlyIn(before, state);
-        addPlansOnlyIn(state, before);
+      delta.changes().forEach(change -> follow(change, delta.before()));
+      unsent.addAll(targets.moveTo(delta.zones()));
+    }
+
+    private void follow(StateChange change, State before) {
+      switch (change) {
+        case ZoneCreated(Zone zone) -> addZone(before, zone);
+        case ZoneDeleted(Zone zone) -> addZone(before, zone);
+        case NamesWritten it -> {
+          List<Plan.Sealed> plans = before.plans().sealedNewestFirst();
+          it.forEach((owner, was, is) -> addIfRedefined(owner, was, is, plans));
+        }
+        case FloorsChanged it -> addMovedWaiting(before, it.apex());
+        case RollOutChanged it ->
+            it.forEachCopy((owner, was, is) -> {
+              if (Stream.concat(was.stream(), is.stream())
+                  .anyMatch(copy -> !copy.definition().isEmpty())) {
+                unsent.add(owner);
+              }
+            });
+        case PlansChanged it -> {
+          it.unsealed().forEach(plan -> addWaiting(plan, before, seen));
+          it.sealed().forEach(plan -> addWaiting(plan, seen, before));
+        }
+        case RolesChanged _ ->
+            hasGap |=
+                !DrainScopes.scopesOf(before, caller, Role.PLANNER)
+                    .equals(DrainScopes.scopesOf(seen, caller, Role.PLANNER));
+        // The format decides which checks are on trial.
+        case RulesChanged it -> hasGap |= it.changesFormat();
+        case SoaChanged _,
+            GuardsChanged _,
+            SigningChanged _,
+            OptionsChanged _,
+            UsageCounted _,
+            HealthChanged _,
+            FreezesChanged _,
+            OverridesChanged _,
+            DrainsChanged _,
+            TokensChanged _,
+            PlannersChanged _,
+            SourcesChanged _,
+            RejectionsChanged _,
+            ProvidersChanged _,
+            CommandsRecorded _,
+            ClockMoved _ -> {
+          // They decide when a definition becomes live, but its backends are checked already.
+        }
       }
-      if (before.zones() != state.zones()) {
-        List<Plan.Sealed> plans = before.plans().sealedNewestFirst();
-        before
-            .zones()
-            .byName()
-            .differences(
-                state.zones().byName(),
-                (apex, was, is) -> {
-                  addChanges(was, is, plans);
-                  if (was.isPresent() != is.isPresent()) {
-                    addOfOuterZone(before, apex);
-                    addOfOuterZone(state, apex);
-                  }
-                  if (was.isEmpty()
-                      || is.isEmpty()
-                      || was.get().floor() != is.get().floor()
-                      || !was.get().floorsBelow().equals(is.get().floorsBelow())) {
-                    plans.forEach(plan -> addMovedWaiting(before, plan, apex));
-                  }
-                });
-        unsent.addAll(targets.moveTo(state.zones()));
-      }
+    }
+
+    /// Adds the names of a zone that was created or deleted, and those that it hides. The caller
+    /// may lose them all to the other zone.
+    private void addZone(State before, Zone zone) {
+      DomainName apex = zone.name();
+      hasGap |= mayPlan(before, new Area.Name(apex)) && !mayPlan(seen, new Area.Name(apex));
+      List<Plan.Sealed> plans = before.plans().sealedNewestFirst();
+      zone.endpoints()
+          .forEach((owner, it) -> addIfRedefined(owner, Optional.empty(), Optional.of(it), plans));
+      defining(copies(Optional.of(zone)), apex, RollOut.Copy::definition).forEach(unsent::add);
+      addOfOuterZone(before, apex);
+      addOfOuterZone(seen, apex);
+      addMovedWaiting(before, apex);
     }
 
     /// Adds the names of the zone around `apex` that a zone at `apex` hides.
@@ -284,14 +338,16 @@ public final class DefinitionFeed {
       defining(copies(outer), apex, RollOut.Copy::definition).forEach(unsent::add);
     }
 
-    /// Adds the names within `apex` that wait for `plan` in another zone than before, or no longer
+    /// Adds the names within `apex` that wait for a plan in another zone than before, or no longer
     /// wait.
-    private void addMovedWaiting(State before, Plan.Sealed plan, DomainName apex) {
-      defining(plan.contents().intents(), apex, Intent::definition)
-          .filter(owner ->
-              !waitsIn(plan, before.zones().at(owner))
-                  .equals(waitsIn(plan, seen.zones().at(owner))))
-          .forEach(unsent::add);
+    private void addMovedWaiting(State before, DomainName apex) {
+      for (Plan.Sealed plan : before.plans().sealedNewestFirst()) {
+        defining(plan.contents().intents(), apex, Intent::definition)
+            .filter(owner ->
+                !waitsIn(plan, before.zones().at(owner))
+                    .equals(waitsIn(plan, seen.zones().at(owner))))
+            .forEach(unsent::add);
+      }
     }
 
     private static Optional<DomainName> waitsIn(Plan.Sealed plan, NameState name) {
@@ -308,44 +364,28 @@ public final class DefinitionFeed {
           .map(Map.Entry::getKey);
     }
 
-    /// Adds the names that wait for the plans which only `one` has sealed.
-    private void addPlansOnlyIn(State one, State other) {
-      for (Plan.Sealed plan : one.plans().sealedNewestFirst()) {
-        if (other.plans().find(plan.generation()).filter(Plan.Sealed.class::isInstance).isEmpty()) {
-          plan.contents()
-              .intents()
-              .forEach((owner, intent) -> {
-                if (!intent.definition().isEmpty()
-                    && Fence.admits(plan.generation(), one.zones().at(owner))) {
-                  unsent.add(owner);
-                }
-              });
-        }
+    /// Adds the names that wait for `plan` in `one`, unless `other` has sealed that plan too.
+    private void addWaiting(Plan.Sealed plan, State one, State other) {
+      if (other.plans().find(plan.generation()).filter(Plan.Sealed.class::isInstance).isEmpty()) {
+        plan.contents()
+            .intents()
+            .forEach((owner, intent) -> {
+              if (!intent.definition().isEmpty()
+                  && Fence.admits(plan.generation(), one.zones().at(owner))) {
+                unsent.add(owner);
+              }
+            });
       }
     }
 
-    private void addChanges(Optional<Zone> before, Optional<Zone> after, List<Plan.Sealed> plans) {
-      endpoints(before)
-          .differences(
-              endpoints(after),
-              (owner, was, is) -> {
-                // A higher fence ends the wait for older plans, even if the definition stays.
-                if (!definition(was).equals(definition(is))
-                    || fence(was) != fence(is)
-                        && plans.stream()
-                            .anyMatch(plan -> plan.contents().intents().containsKey(owner))) {
-                  unsent.add(owner);
-                }
-              });
-      copies(before)
-          .differences(
-              copies(after),
-              (owner, was, is) -> {
-                if (Stream.concat(was.stream(), is.stream())
-                    .anyMatch(copy -> !copy.definition().isEmpty())) {
-                  unsent.add(owner);
-                }
-              });
+    private void addIfRedefined(
+        DomainName owner, Optional<Endpoint> was, Optional<Endpoint> is, List<Plan.Sealed> plans) {
+      // A higher fence ends the wait for older plans, even if the definition stays.
+      if (!definition(was).equals(definition(is))
+          || (fence(was) != fence(is)
+              && plans.stream().anyMatch(plan -> plan.contents().intents().containsKey(owner)))) {
+        unsent.add(owner);
+      }
     }
 
     private static Definition definition(Optional<Endpoint> endpoint) {

@@ -1,6 +1,18 @@
 package dev.holdfast.server.planner;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -57,10 +69,10 @@ final class ExternalAliasTargets {
   }
 
   /// Returns the owners of the targets that have left or entered the store.
-  List<DomainName> moveTo(Zones next) {
+  List<DomainName> moveTo(ZonesDelta delta) {
     Set<DomainName> suspects = new HashSet<>();
     if (!targets.isEmpty()) {
-      for (DomainName top : changedSubtrees(zones, next)) {
+      for (DomainName top : changedSubtrees(delta)) {
         for (var entry = byPath.ceilingEntry(top);
             entry != null && entry.getKey().isWithin(top);
             entry = byPath.higherEntry(entry.getKey())) {
@@ -68,7 +80,7 @@ final class ExternalAliasTargets {
         }
       }
     }
-    zones = next;
+    zones = delta.after();
     List<DomainName> owners = new ArrayList<>();
     for (DomainName target : suspects) {
       Target was = forget(target);
@@ -107,27 +119,28 @@ final class ExternalAliasTargets {
   }
 
   /// The names at and below which a resolution may take another path.
-  private static Set<DomainName> changedSubtrees(Zones before, Zones after) {
+  private static Set<DomainName> changedSubtrees(ZonesDelta delta) {
     Set<DomainName> tops = new HashSet<>();
-    before
-        .byName()
-        .differences(
-            after.byName(),
-            (apex, was, is) -> {
-              if (was.isEmpty() || is.isEmpty()) {
-                tops.add(apex);
-                return;
+    for (ZoneChange change : delta.changes()) {
+      switch (change) {
+        case ZoneCreated _, ZoneDeleted _ -> tops.add(change.apex());
+        case NamesWritten it ->
+            it.forEach((owner, was, is) -> {
+              if (!Routing.of(was).equals(Routing.of(is))) {
+                tops.add(top(owner, it.before(), it.after()));
               }
-              was.get()
-                  .endpoints()
-                  .differences(
-                      is.get().endpoints(),
-                      (owner, old, next) -> {
-                        if (!Routing.of(old).equals(Routing.of(next))) {
-                          tops.add(top(owner, was.get(), is.get()));
-                        }
-                      });
             });
+        case SoaChanged _,
+            FloorsChanged _,
+            GuardsChanged _,
+            SigningChanged _,
+            RollOutChanged _,
+            OptionsChanged _,
+            UsageCounted _ -> {
+          // A resolution reads only records.
+        }
+      }
+    }
     return tops;
   }
 

@@ -2,11 +2,26 @@ package dev.holdfast.server.refresh;
 
 import dev.holdfast.contract.LogLimit;
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.ZoneChange;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
-import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
@@ -67,13 +82,32 @@ public final class Refresher implements AutoCloseable {
 
   /// A listener for the replica's steps.
   public void notice(Replica.Step step) {
-    State before = step.before();
-    State after = step.after();
-    if (before.backends() != after.backends()
-        || before.drains() != after.drains()
-        || before.freezes() != after.freezes()) {
-      wakeUps.release();
+    for (StateChange change : step.delta().changes()) {
+      if (isUrgent(change)) {
+        wakeUps.release();
+      }
     }
+  }
+
+  /// Whether `change` may make a failover due. The index takes in all others at the next [#TICK].
+  private static boolean isUrgent(StateChange change) {
+    return switch (change) {
+      case HealthChanged it -> it.changesReports();
+      case DrainsChanged _, FreezesChanged _ -> true;
+      case ZoneChange _,
+          RulesChanged _,
+          PlansChanged _,
+          OverridesChanged _,
+          RolesChanged _,
+          TokensChanged _,
+          PlannersChanged _,
+          SourcesChanged _,
+          RejectionsChanged _,
+          ProvidersChanged _,
+          CommandsRecorded _,
+          ClockMoved _ ->
+          false;
+    };
   }
 
   /// Failures are handled here, because [RepeatedWork] would take the node out of service. The

@@ -4,6 +4,18 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.protocol.delta.ZoneChange;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
+import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -18,7 +30,6 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
-import java.util.Optional;
 import org.pcollections.TreePSet;
 
 /// The catalog zone (RFC 9432): a zone that lists all others, from which secondaries learn of new
@@ -79,8 +90,10 @@ public final class CatalogZone {
     }
     seen = state.revision();
     long step = state.revision() >> REVISIONS_PER_STEP_BITS << REVISIONS_PER_STEP_BITS;
-    if (owesSerial || listed == Zones.NONE || zones.apexes() != listed.apexes()) {
-      listed.byName().differences(zones.byName(), this::changed);
+    ZonesDelta delta = ZonesDelta.between(listed, zones);
+    // Another node may have listed a zone that has come and gone, so that raises the serial too.
+    if (owesSerial || listed == Zones.NONE || delta.touchesApexes()) {
+      delta.changes().forEach(change -> members = membersAfter(change));
       apexes = zones.apexes().plus(name);
       revision = state.revision();
       owesSerial = false;
@@ -119,14 +132,20 @@ public final class CatalogZone {
     return Serial.of(revision == 0 ? 0xffff_ffffL : revision & 0xffff_ffffL);
   }
 
-  private void changed(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
-    if (before.isPresent() != after.isPresent()) {
-      DomainName member = member(apex);
-      members =
-          after.isPresent()
-              ? members.plus(member, endpoint(PTR, apex.toWire()))
-              : members.minus(member);
-    }
+  private SortedTable<DomainName, Endpoint> membersAfter(ZoneChange change) {
+    return switch (change) {
+      case ZoneCreated it -> members.plus(member(it.apex()), endpoint(PTR, it.apex().toWire()));
+      case ZoneDeleted it -> members.minus(member(it.apex()));
+      case NamesWritten _,
+          SoaChanged _,
+          FloorsChanged _,
+          GuardsChanged _,
+          SigningChanged _,
+          RollOutChanged _,
+          OptionsChanged _,
+          UsageCounted _ ->
+          members;
+    };
   }
 
   private Zone zone() {

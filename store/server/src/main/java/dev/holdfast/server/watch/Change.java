@@ -1,10 +1,33 @@
 package dev.holdfast.server.watch;
 
-import dev.holdfast.backend.BackendReports;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.delta.HealthChanged;
+import dev.holdfast.protocol.delta.StateChange;
+import dev.holdfast.protocol.delta.StateChange.ClockMoved;
+import dev.holdfast.protocol.delta.StateChange.CommandsRecorded;
+import dev.holdfast.protocol.delta.StateChange.DrainsChanged;
+import dev.holdfast.protocol.delta.StateChange.FreezesChanged;
+import dev.holdfast.protocol.delta.StateChange.OverridesChanged;
+import dev.holdfast.protocol.delta.StateChange.PlannersChanged;
+import dev.holdfast.protocol.delta.StateChange.PlansChanged;
+import dev.holdfast.protocol.delta.StateChange.ProvidersChanged;
+import dev.holdfast.protocol.delta.StateChange.RejectionsChanged;
+import dev.holdfast.protocol.delta.StateChange.RolesChanged;
+import dev.holdfast.protocol.delta.StateChange.RulesChanged;
+import dev.holdfast.protocol.delta.StateChange.SourcesChanged;
+import dev.holdfast.protocol.delta.StateChange.TokensChanged;
+import dev.holdfast.protocol.delta.ZoneChange.FloorsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.GuardsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.NamesWritten;
+import dev.holdfast.protocol.delta.ZoneChange.OptionsChanged;
+import dev.holdfast.protocol.delta.ZoneChange.RollOutChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SigningChanged;
+import dev.holdfast.protocol.delta.ZoneChange.SoaChanged;
+import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
+import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -19,7 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// What one revision changed, as far as watches report it.
@@ -90,52 +112,45 @@ public record Change(
     return new Change(step.after().revision(), endpoints, gone, plans, changesRules(step));
   }
 
-  /// Detects a change of rules by comparing the states, because such commands produce no events.
+  /// Finds a change of rules in the delta, because such commands produce no events.
   private static boolean changesRules(Replica.Step step) {
-    State before = step.before();
-    State after = step.after();
-    if (!step.events().isEmpty()) {
-      return false;
-    }
-    if (before.backends() != after.backends()) {
-      return bringsFirstResult(before, after);
-    }
-    if (after.lastOverride() != before.lastOverride()) {
-      GuardOverride granted = after.overrides().get(after.lastOverride());
-      return granted != null && granted.forEnactors();
-    }
-    List<DomainName> guarded = new ArrayList<>();
-    before
-        .zones()
-        .byName()
-        .differences(
-            after.zones().byName(),
-            (apex, oldZone, newZone) -> {
-              if (oldZone.isPresent()
-                  && newZone.isPresent()
-                  && (oldZone.get().settings() != newZone.get().settings()
-                      || opensStage(oldZone.get(), newZone.get()))) {
-                guarded.add(apex);
-              }
-            });
-    return before.freezes() != after.freezes() || !guarded.isEmpty();
+    return step.events().isEmpty()
+        && step.delta().changes().stream().anyMatch(it -> changesRules(it, step.before()));
   }
 
-  /// Whether a planner has reported a check for the first time. Sealed plans may wait for that.
-  private static boolean bringsFirstResult(State before, State after) {
-    if (after.plans().sealedNewestFirst().stream().noneMatch(Plan.Sealed::statesDefinitions)) {
-      return false;
-    }
-    BackendReports known = before.backends().withoutExpired(after.clock());
-    AtomicBoolean isNew = new AtomicBoolean();
-    known.differences(
-        after.backends(),
-        (planner, check) -> {
-          if (!known.resultsOf(planner).containsKey(check)) {
-            isNew.set(true);
-          }
-        });
-    return isNew.get();
+  private static boolean changesRules(StateChange change, State before) {
+    return switch (change) {
+      case FreezesChanged _, GuardsChanged _, SigningChanged _, OptionsChanged _ -> true;
+      case RollOutChanged it ->
+          it.before().settings() != it.after().settings() || opensStage(it.before(), it.after());
+      case OverridesChanged it ->
+          it.began().stream()
+              .anyMatch(one -> one.id() > before.lastOverride() && one.forEnactors());
+      // Sealed plans may wait for the first result of a check.
+      case HealthChanged it ->
+          it.changesReports()
+              && it.after().plans().sealedNewestFirst().stream()
+                  .anyMatch(Plan.Sealed::statesDefinitions)
+              && it.bringsFirstResult();
+      case ZoneCreated _,
+          ZoneDeleted _,
+          NamesWritten _,
+          SoaChanged _,
+          FloorsChanged _,
+          UsageCounted _,
+          RulesChanged _,
+          PlansChanged _,
+          DrainsChanged _,
+          RolesChanged _,
+          TokensChanged _,
+          PlannersChanged _,
+          SourcesChanged _,
+          RejectionsChanged _,
+          ProvidersChanged _,
+          CommandsRecorded _,
+          ClockMoved _ ->
+          false;
+    };
   }
 
   /// Whether a rollout has passed a stage or was resumed, so that plans can go on.

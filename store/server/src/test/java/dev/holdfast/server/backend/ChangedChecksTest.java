@@ -9,19 +9,26 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.delta.StateDelta;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.server.RandomReports;
 import dev.holdfast.v1.AgreedBackend;
 import dev.holdfast.v1.AgreedHealth;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChangedChecksTest {
 
@@ -135,6 +142,37 @@ class ChangedChecksTest {
     assertThat(read().getBackends(0).getDown()).isTrue();
   }
 
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(ints = {0, 1, 2, 3, 4})
+  void theChangesAddUpToTheWholeReport(int seed) {
+    Random random = new Random(seed);
+    RandomReports.START.forEach(this::apply);
+    Map<String, AgreedBackend> known = new TreeMap<>();
+    for (int turn = 0; turn < 100; turn++) {
+      do {
+        now = now.plusSeconds(random.nextInt(15));
+        apply(RandomReports.next(random));
+      } while (random.nextBoolean());
+
+      if (state.backends().withoutExpired(now) != state.backends()) {
+        // A planner learns of an expired report only through the write that the response asks for.
+        apply(new Command.ReportBackends("other (ada)", List.of()));
+      }
+
+      AgreedHealth changed = read();
+      if (changed.getFromStart()) {
+        known.clear();
+      }
+      changed.getRemovedList().forEach(known::remove);
+      changed.getBackendsList().forEach(it -> known.put(it.getCheck(), it));
+
+      assertThat(known.values())
+          .as("turn %d", turn)
+          .containsExactlyElementsOf(
+              new ChangedChecks().read(state, now, ONE, Optional.empty()).getBackendsList());
+    }
+  }
+
   private void reportFirstSuccess(String planner) {
     apply(
         new Command.ReportBackends(
@@ -172,7 +210,12 @@ class ChangedChecksTest {
   }
 
   private void apply(Command command) {
-    state = Protocol.apply(state, Request.of("ada", command), now).state();
-    changes.advance(state);
+    apply(Request.of("ada", command));
+  }
+
+  private void apply(Request request) {
+    State before = state;
+    state = Protocol.apply(before, request, now).state();
+    changes.advance(StateDelta.between(before, state));
   }
 }
