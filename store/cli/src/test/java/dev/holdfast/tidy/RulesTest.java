@@ -159,6 +159,19 @@ class RulesTest {
   }
 
   @Test
+  void followersThatCompareStatesOrIgnoreNewChangesAreFound() throws IOException {
+    String comparison = "was.differences(is, this::add);\n";
+    String open = "default -> false;\ncase StateChange _ -> false;\n";
+    write("store/server/src/main/java/A.java", comparison + open);
+    write("store/server/src/main/java/B.java", "import dev.holdfast.protocol.delta.X;\n" + open);
+    write("store/replica/src/main/java/C.java", comparison);
+
+    assertThat(breaches(new PrivateComparison()))
+        .extracting(it -> it.substring("store/server/src/main/java/".length(), it.indexOf(' ')))
+        .containsExactlyInAnyOrder("A.java:1", "B.java:2", "B.java:3");
+  }
+
+  @Test
   void testsThatNoBuildRunsAreFound() throws IOException {
     String sized = "import dev.holdfast.testing.TestSize;\n";
     write("CONTRIBUTING.md", "\n### What runs when\n| `BIT` | why |\n### Other\n| `EIT` |\n");
