@@ -29,6 +29,12 @@
 
   <fileSets>
     <fileSet>
+      <directory>src/main/distribution/jvm</directory>
+      <outputDirectory>lib/jvm</outputDirectory>
+      <directoryMode>0755</directoryMode>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/grpc-api/src/main/protobuf</directory>
       <outputDirectory>protobuf</outputDirectory>
     </fileSet>

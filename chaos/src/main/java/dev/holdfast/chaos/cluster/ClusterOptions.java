@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.cluster;
 
+import dev.holdfast.process.ArgumentFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,9 +28,6 @@ public record ClusterOptions(
     Optional<Path> traces,
     Map<String, List<Path>> classes,
     boolean isProtected) {
-
-  /// The option of the launcher that holds the JVM options of a node.
-  private static final String NODE_JVM = "holdfast.node.jvm";
 
   /// With enough metaspace and code cache for a start: the serial collector pauses a node for a
   /// full collection whenever either fills up.
@@ -59,7 +57,7 @@ public record ClusterOptions(
 
   /// Three nodes with the distribution's settings.
   public static ClusterOptions asDistributed(String name) {
-    return small(name).withJvm(List.of(System.getProperty(NODE_JVM, "-XX:+UseG1GC").split("\\s+")));
+    return small(name).withJvm(ArgumentFiles.NODE.options().orElse(List.of("-XX:+UseG1GC")));
   }
 
   public ClusterOptions named(String changed) {

@@ -6,6 +6,7 @@ import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.process.ArgumentFiles;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.EnableAccessRequest;
@@ -33,9 +34,7 @@ public final class RegionBenchmark {
 
   /// As the launcher starts planners and enactors, or their main options without it.
   private static final List<String> AGENT_JVM =
-      List.of(
-          System.getProperty("holdfast.agent.jvm", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1")
-              .split(" +"));
+      ArgumentFiles.AGENT.options().orElse(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
 
   private RegionBenchmark() {}
 

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.Main;
+import dev.holdfast.process.ArgumentFiles;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
@@ -22,10 +23,6 @@ final class Jvm {
 
   /// By default, glibc keeps up to eight heaps for each CPU, and each has unused memory.
   private static final Map<String, String> ONE_ARENA = Map.of("MALLOC_ARENA_MAX", "1");
-
-  /// The launcher's options for processes that share one small machine. It starts `up` with them
-  /// too.
-  private static final String SMALL = "holdfast.local.jvm";
 
   /// JVM options that apply to the started processes too.
   private static final List<String> INHERITED =
@@ -49,7 +46,7 @@ final class Jvm {
   /// @param log the file to which its output is appended
   ChildProcess start(String heap, Path log, List<String> arguments) throws IOException {
     List<String> options = new ArrayList<>(inherited);
-    options.addAll(words(System.getProperty(SMALL, "")));
+    ArgumentFiles.LOCAL.options().ifPresent(options::addAll);
     Optional.ofNullable(System.getProperty("holdfast.local.cache"))
         .ifPresent(cache -> options.add("-XX:AOTCache=" + cache));
     options.add("-Xmx" + heap);
