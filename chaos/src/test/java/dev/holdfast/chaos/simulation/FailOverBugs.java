@@ -130,8 +130,8 @@ final class FailOverBugs {
                 VERDICTS,
                 edit(
                     PROTOCOL + "protocol/Restoration.java",
-                    ".with(Planners.NONE)",
-                    ".with(Planners.NONE).with(dev.holdfast.backend.Verdicts.NONE)"))
+                    "saved.verdicts(),",
+                    "dev.holdfast.backend.Verdicts.NONE,"))
             .from(2),
         Mutation.of(
                 "a check with an edited schedule begins without votes",
@@ -218,8 +218,8 @@ final class FailOverBugs {
                 FAIL_OVER,
                 edit(
                     PROTOCOL + "protocol/Restoration.java",
-                    ".withOverrides(permissionsToFailClosed())",
-                    ".withOverrides(TreePMap.empty())"))
+                    "permissionsToFailClosed(),",
+                    "TreePMap.empty(),"))
             .from(86),
         Mutation.of(
                 "a name that has failed closed has no record",

@@ -70,10 +70,7 @@ final class PolicyMutations {
             "Policies_overrides",
             "a permission lost in a restore",
             "(SetVerdict|Restore)",
-            edit(
-                "protocol/Restoration.java",
-                "withOverrides(permissionsToFailClosed())",
-                "withOverrides(TreePMap.empty())")),
+            edit("protocol/Restoration.java", "permissionsToFailClosed(),", "TreePMap.empty(),")),
         Mutation.in(
             "Policies_overrides",
             "a plan that uses the permission to fail closed",

@@ -68,20 +68,27 @@ public final class Restoration {
     return new Restoration(saved, leap, by).state();
   }
 
+  /// The constructor takes every component, so a new one does not compile until it is restored.
   private State state() {
-    return saved
-        .with(counters())
-        .with(zones())
-        .with(plans())
-        .with(targets())
-        .with(reports())
-        .with(Planners.NONE)
-        .with(
-            saved
-                .sources()
-                .revised(it -> it.with(it.head().moved(by.revision(), 0), by).markedDirty(by)))
-        .withOverrides(permissionsToFailClosed())
-        .with(audit());
+    return new State(
+        saved.rules(),
+        counters(),
+        zones(),
+        plans(),
+        targets(),
+        reports(),
+        saved.freezes(),
+        permissionsToFailClosed(),
+        saved.access(),
+        saved.requests(),
+        audit(),
+        Planners.NONE,
+        saved.drains(),
+        saved
+            .sources()
+            .revised(it -> it.with(it.head().moved(by.revision(), 0), by).markedDirty(by)),
+        saved.verdicts(),
+        saved.rejections());
   }
 
   /// The one generation that everything live has from now on.
