@@ -8,6 +8,7 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.delta.StateDelta;
 import dev.holdfast.protocol.state.Backend;
@@ -146,6 +147,10 @@ class ChangedChecksTest {
   @ValueSource(ints = {0, 1, 2, 3, 4})
   void theChangesAddUpToTheWholeReport(int seed) {
     Random random = new Random(seed);
+    if (seed % 2 == 1) {
+      // Without stored ballots, a change of roles changes health states but no report.
+      state = State.begunIn(Feature.VERDICTS.format() - 1);
+    }
     RandomReports.START.forEach(this::apply);
     Map<String, AgreedBackend> known = new TreeMap<>();
     for (int turn = 0; turn < 100; turn++) {
