@@ -35,7 +35,8 @@ class MutantsIT {
             ProtectionBugs.all(),
             FailOverBugs.all(),
             UndoBugs.all(),
-            SnapshotBugs.ofProtections()));
+            SnapshotBugs.ofProtections(),
+            FollowerBugs.all()));
   }
 
   static List<Mutation> scripted() {

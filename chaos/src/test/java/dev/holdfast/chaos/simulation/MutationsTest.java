@@ -28,7 +28,8 @@ class MutationsTest {
     "dev.holdfast.chaos.simulation.ScriptedBugs#all",
     "dev.holdfast.chaos.simulation.SnapshotBugs#ofProtections",
     "dev.holdfast.chaos.simulation.SnapshotBugs#ofSources",
-    "dev.holdfast.chaos.simulation.SnapshotBugs#ofPrograms"
+    "dev.holdfast.chaos.simulation.SnapshotBugs#ofPrograms",
+    "dev.holdfast.chaos.simulation.FollowerBugs#all"
   })
   void everyMutationFitsTheSource(Mutation mutation) throws IOException {
     assertThat(ChangedClasses.sources(mutation.edits())).isNotEmpty();
