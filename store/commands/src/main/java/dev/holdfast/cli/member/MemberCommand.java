@@ -15,7 +15,7 @@ abstract class MemberCommand extends ClusterCommand {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Why you make the change. The leader writes this text to its log.")
+      description = "Why you make the change. The store keeps this text in the audit log.")
   private String reason = "";
 
   @Override

@@ -51,7 +51,7 @@ function conflict(title, before, now, mine) {
     p({}, mine ? 'Your input is below. Adapt it, or preview it as it is to replace the live record set.' : 'The preview below is for the live version.'));
 }
 
-const OVERTAKEN = 'Somebody was faster.';
+const OVERTAKEN = 'The name has changed in the meantime.';
 
 const precondition = ({ name, generation, recordSets }) => (recordSets ? { name, generation } : { name, present: false });
 
