@@ -25,6 +25,7 @@ import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -58,6 +57,16 @@ final class RangeReader {
 
     boolean is(Hold hold, Reason by) {
       return by.holdOn(plan, name) == hold;
+    }
+
+    /// A rejection does not count, because the plan can go live without the rejected value.
+    boolean isHeld(List<Reason> reasons) {
+      for (Reason reason : reasons) {
+        if (!(reason instanceof Reason.Rejected) && is(Hold.STOPS, reason)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     Optional<DriftCause> firstCause(Hold hold, List<Reason> reasons) {
@@ -159,15 +168,15 @@ final class RangeReader {
   }
 
   private NameRange range(List<Plan.Sealed> sealed) {
-    SortedMap<DomainName, List<Waiting>> names = new TreeMap<>();
-    Set<Long> readPlans = addWaiting(sealed, names);
-    visitListed((owner, _) -> names.putIfAbsent(owner, List.of()));
-    NameLookup lookup = new NameLookup(state.zones());
-    names.forEach((owner, newestFirst) -> {
-      NameState found = newestFirst.isEmpty() ? lookup.at(owner) : newestFirst.getFirst().name();
-      // A report or a rejection can outlast the zone cut that is a part of its name.
-      addName(new NameState(owner, found.zone(), found.endpoint()), newestFirst);
-    });
+    List<Waiting> waiting = new ArrayList<>();
+    Set<Long> readPlans = addWaiting(sealed, waiting);
+    List<DomainName> listed = new ArrayList<>();
+    visitListed((owner, _) -> listed.add(owner));
+    // Each plan and each list is in order already, so these sorts only merge. They are stable, so
+    // the newest plan of each name stays first.
+    waiting.sort(Comparator.comparing(Waiting::owner));
+    Collections.sort(listed);
+    addNames(waiting, listed);
     NameRange.Listing ofStore = listing(entries);
     NameRange.Listing ofZones =
         !outsideRoles.isEmpty() && entries.removeAll(outsideRoles) ? listing(entries) : ofStore;
@@ -184,6 +193,35 @@ final class RangeReader {
         Set.copyOf(branches));
   }
 
+  /// Adds each name of the two sorted lists once, in the order of the names.
+  private void addNames(List<Waiting> waiting, List<DomainName> listed) {
+    NameLookup lookup = new NameLookup(state.zones());
+    int nextWaiting = 0;
+    int nextListed = 0;
+    while (nextWaiting < waiting.size() || nextListed < listed.size()) {
+      DomainName owner =
+          nextListed == listed.size()
+                  || (nextWaiting < waiting.size()
+                      && waiting.get(nextWaiting).owner().compareTo(listed.get(nextListed)) < 0)
+              ? waiting.get(nextWaiting).owner()
+              : listed.get(nextListed);
+      int first = nextWaiting;
+      while (nextWaiting < waiting.size() && waiting.get(nextWaiting).owner().equals(owner)) {
+        nextWaiting++;
+      }
+      while (nextListed < listed.size() && listed.get(nextListed).equals(owner)) {
+        nextListed++;
+      }
+      if (first < nextWaiting) {
+        addName(waiting.get(first).name(), waiting.subList(first, nextWaiting));
+      } else {
+        // A report or a rejection can outlast the zone cut that is a part of its name.
+        NameState found = lookup.at(owner);
+        addName(new NameState(owner, found.zone(), found.endpoint()), List.of());
+      }
+    }
+  }
+
   /// A report counts here even if no reason shows it, because one may do so later.
   private boolean hasReports() {
     return state.planners().byKey().values().stream()
@@ -193,11 +231,10 @@ final class RangeReader {
 
   /// Returns the generations of the plans that have a name in the range.
   ///
-  /// @param names gets the plans that wait at each name, the newest first
-  private Set<Long> addWaiting(List<Plan.Sealed> sealed, Map<DomainName, List<Waiting>> names) {
+  /// @param waiting gets the names at which each plan waits, plan by plan
+  private Set<Long> addWaiting(List<Plan.Sealed> sealed, List<Waiting> waiting) {
     Set<Long> read = new HashSet<>();
     NameLookup lookup = new NameLookup(state.zones());
-
     for (Plan.Sealed plan : sealed) {
       BiPredicate<DomainName, NameState> differs = PlannedChange.exists(state, plan);
       visit(
@@ -207,9 +244,7 @@ final class RangeReader {
             NameState name = lookup.at(owner);
             if (Fence.admits(plan.generation(), name)) {
               of(plan).waiting().add(owner);
-              names
-                  .computeIfAbsent(name.owner(), _ -> new ArrayList<>(1))
-                  .add(new Waiting(name, owner, plan, differs.test(owner, name)));
+              waiting.add(new Waiting(name, owner, plan, differs.test(owner, name)));
             }
           });
     }
@@ -282,9 +317,7 @@ final class RangeReader {
     Waiting newest = newestFirst.getFirst();
     NameRange.OfPlan names = of(newest.plan());
     names.own().add(newest.listedAs());
-    // A plan can go live at a name with a rejection, but without the rejected value.
-    if (found.stream()
-        .noneMatch(it -> !(it instanceof Reason.Rejected) && newest.is(Hold.STOPS, it))) {
+    if (!newest.isHeld(found)) {
       names.unheld().add(newest.listedAs());
       branches.addAll(
           NameLinks.plannedBranches(
@@ -360,12 +393,22 @@ final class RangeReader {
 
     private final Map<Common<K>, List<T>> items = new LinkedHashMap<>();
 
+    /// Most items join the group of their predecessor, which spares them the lookup.
+    private Optional<Common<K>> lastKey = Optional.empty();
+
+    private List<T> lastGroup = List.of();
+
     void add(K key, Optional<DomainName> apex, T item) {
       add(key, Optional.empty(), apex, item);
     }
 
     void add(K key, Optional<Wait> waits, Optional<DomainName> apex, T item) {
-      items.computeIfAbsent(new Common<>(key, waits, apex), _ -> new ArrayList<>()).add(item);
+      Common<K> common = new Common<>(key, waits, apex);
+      if (lastKey.isEmpty() || !lastKey.get().equals(common)) {
+        lastKey = Optional.of(common);
+        lastGroup = items.computeIfAbsent(common, _ -> new ArrayList<>());
+      }
+      lastGroup.add(item);
     }
 
     List<Group<K, T>> all(Function<T, DomainName> name) {

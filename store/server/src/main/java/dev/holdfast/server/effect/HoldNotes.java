@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.delta.StateChange;
 import dev.holdfast.protocol.delta.StateDelta;
 import dev.holdfast.protocol.delta.ZoneChange;
@@ -22,12 +23,12 @@ import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// The notes on what may change names after an act: marks of manual changes, rejections, freezes,
 /// rollouts and waiting plans.
@@ -40,7 +41,7 @@ final class HoldNotes {
   private final Reasons reasonsAfter;
 
   /// The names that the act has named or written, or whose plans it holds or lets go on.
-  private final SortedSet<DomainName> concerned = new TreeSet<>();
+  private final Set<DomainName> concerned = new LinkedHashSet<>();
 
   HoldNotes(AppliedCommand act, Notes notes) {
     this.act = act;
@@ -81,7 +82,8 @@ final class HoldNotes {
 
     NameLookup namesBefore = new NameLookup(before.zones());
     NameLookup namesAfter = new NameLookup(after.zones());
-    for (DomainName owner : concerned) {
+    // Most names were added in order, so one sort costs less than a sorted set.
+    for (DomainName owner : concerned.stream().sorted().toList()) {
       NameState was = namesBefore.at(owner);
       NameState is = namesAfter.at(owner);
       // A plan that waited only matters if the act has moved the fence.
@@ -124,13 +126,20 @@ final class HoldNotes {
   private static Optional<Long> waitingPlan(NameState name, List<Reason> reasons) {
     for (Reason reason : reasons) {
       if (reason instanceof Reason.WaitingPlan(var plan, _, _)
-          && reasons.stream()
-              .noneMatch(it ->
-                  it instanceof Reason.Rejected && it.holdOn(plan, name) == Reason.Hold.STOPS)) {
+          && !isRejected(plan, name, reasons)) {
         return Optional.of(plan.generation());
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isRejected(Plan.Sealed plan, NameState name, List<Reason> reasons) {
+    for (Reason reason : reasons) {
+      if (reason instanceof Reason.Rejected) {
+        return reason.holdOn(plan, name) == Reason.Hold.STOPS;
+      }
+    }
+    return false;
   }
 
   private void addScope(RollBackScope scope) {

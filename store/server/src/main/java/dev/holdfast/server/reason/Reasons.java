@@ -1,5 +1,6 @@
 package dev.holdfast.server.reason;
 
+import dev.holdfast.collection.NearbyLookup;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
@@ -7,7 +8,6 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
-import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
@@ -17,6 +17,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.server.reason.Reason.BrokenFile;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Finds the [Reason]s of names in one state. For one thread.
@@ -57,15 +57,54 @@ import java.util.stream.Stream;
 /// date, so callers get it from [Reason.HeldAnswer#of].
 public final class Reasons {
 
+  /// The reasons that all names of a zone share.
+  ///
+  /// @param holds the freezes of the zone and of the store, and the rollout
+  /// @param files the heads over each name; absent if some files are named after a part of the zone
+  private record OfZone(
+      Zone zone,
+      List<Reason> holds,
+      List<BrokenFile> brokenFiles,
+      Optional<List<SourceZone>> files) {}
+
+  /// A sealed plan, with the lookups that its names share.
+  private final class PlanLookup {
+    private final Plan.Sealed plan;
+    private final NearbyLookup<DomainName, RecordSets> names;
+    private Optional<BiPredicate<DomainName, NameState>> differs = Optional.empty();
+
+    PlanLookup(Plan.Sealed plan) {
+      this.plan = plan;
+      this.names = new NearbyLookup<>(plan.contents().endpoints());
+    }
+
+    /// A plan may list a name as the outer side of a zone cut that does not exist.
+    Optional<DomainName> listedAs(DomainName owner) {
+      if (names.get(owner) != null) {
+        return Optional.of(owner);
+      }
+      return plan.contents()
+          .endpoints()
+          .firstFrom(owner, _ -> true)
+          .map(Map.Entry::getKey)
+          .filter(it -> it.plain().equals(owner) && state.zones().at(it).owner().equals(owner));
+    }
+
+    boolean differs(DomainName listedAs, NameState name) {
+      if (differs.isEmpty()) {
+        differs = Optional.of(PlannedChange.exists(state, plan));
+      }
+      return differs.get().test(listedAs, name);
+    }
+  }
+
   private final State state;
   private final Map<String, PlannerScope> scopes = new HashMap<>();
-  private final Map<Long, BiPredicate<DomainName, NameState>> differs = new HashMap<>();
-
-  /// By apex. Most zones have none, but a lookup for each name and planner would be expensive.
-  private final Map<DomainName, List<BrokenFile>> brokenFiles = new HashMap<>();
-
   private final List<Map.Entry<String, PlannerStatus>> reporters;
-  private final List<Plan.Sealed> newestFirst;
+  private final List<PlanLookup> newestFirst;
+
+  /// The zone of the previous name. Callers with many names bring them in order.
+  private Optional<OfZone> lastZone = Optional.empty();
 
   public Reasons(State state) {
     this.state = state;
@@ -73,7 +112,7 @@ public final class Reasons {
         state.planners().byKey().entrySet().stream()
             .filter(it -> !it.getValue().names().isEmpty())
             .toList();
-    this.newestFirst = state.plans().sealedNewestFirst();
+    this.newestFirst = state.plans().sealedNewestFirst().stream().map(PlanLookup::new).toList();
   }
 
   /// Why the name is not in its desired state. The list is empty if nothing is in its way.
@@ -85,30 +124,60 @@ public final class Reasons {
 
   /// As [#at], without the [WaitingPlan] and the [Reason.CoveredPlan].
   public List<Reason> apartFromPlans(NameState name) {
-    List<Reason> found = new ArrayList<>();
-    List<SourceZone> files = state.sources().over(name);
+    List<Reason> found = new ArrayList<>(2);
+    List<SourceZone> files = filesOver(name);
     List<Rejection> rejections = state.rejections().at(name.owner());
     Optional<Reason.RolledBack> rolledBack =
         rejections.isEmpty() ? rolledBack(name, files) : Optional.empty();
     if (!rejections.isEmpty()) {
       found.add(new Reason.Rejected(rejections));
     }
-    rolledBack.ifPresent(found::add);
+    addIfPresent(rolledBack, found);
     if (name.zone().isEmpty()) {
       found.add(new Reason.NoZone());
     }
-    Consumer<Freeze> addFreeze = it -> found.add(new Reason.Frozen(it));
-    state.freezes().ofEndpoint(name.owner()).ifPresent(addFreeze);
-    name.zone()
-        .ifPresent(zone -> {
-          state.freezes().ofZone(zone.name()).ifPresent(addFreeze);
-          state.freezes().ofStore().ifPresent(addFreeze);
-          rollOut(zone).ifPresent(found::add);
-        });
-    manualChange(name, rolledBack.isPresent()).ifPresent(found::add);
+    addIfPresent(state.freezes().ofEndpoint(name.owner()).map(Reason.Frozen::new), found);
+    if (name.zone().isPresent()) {
+      found.addAll(of(name.zone().get()).holds());
+    }
+    addIfPresent(manualChange(name, rolledBack.isPresent()), found);
     addReports(name, found);
     addMarks(name, files, found);
     return found;
+  }
+
+  private static void addIfPresent(Optional<? extends Reason> reason, List<Reason> found) {
+    if (reason.isPresent()) {
+      found.add(reason.get());
+    }
+  }
+
+  private List<SourceZone> filesOver(NameState name) {
+    Optional<List<SourceZone>> shared =
+        name.zone().isPresent() ? of(name.zone().get()).files() : Optional.empty();
+    return shared.isPresent() ? shared.get() : state.sources().over(name);
+  }
+
+  private OfZone of(Zone zone) {
+    if (lastZone.isEmpty() || lastZone.get().zone() != zone) {
+      List<Reason> holds = new ArrayList<>();
+      addIfPresent(state.freezes().ofZone(zone.name()).map(Reason.Frozen::new), holds);
+      addIfPresent(state.freezes().ofStore().map(Reason.Frozen::new), holds);
+      addIfPresent(rollOut(zone), holds);
+      DomainName apex = zone.name();
+      boolean hasFilesBelow =
+          state.sources().byZone().tailMap(apex, false).keySet().stream()
+              .findFirst()
+              .filter(it -> it.isWithin(apex))
+              .isPresent();
+      Optional<List<SourceZone>> files =
+          hasFilesBelow
+              ? Optional.empty()
+              : Optional.of(
+                  state.sources().over(new NameState(apex, Optional.of(zone), Optional.empty())));
+      lastZone = Optional.of(new OfZone(zone, holds, brokenFilesOf(apex), files));
+    }
+    return lastZone.get();
   }
 
   /// As [#at], with dry runs of the waiting plan and of the retirement. Each refusal of the plan
@@ -160,6 +229,7 @@ public final class Reasons {
   public Stream<DomainName> awaitedIn(DomainName apex) {
     NameLookup names = new NameLookup(state.zones());
     return newestFirst.stream()
+        .map(it -> it.plan)
         .flatMap(plan ->
             plan.contents().endpoints().tailMap(apex, true).keySet().stream()
                 .takeWhile(owner -> owner.isWithin(apex))
@@ -215,10 +285,9 @@ public final class Reasons {
 
   private void addReports(NameState name, List<Reason> found) {
     DomainName owner = name.owner();
-    Optional<DomainName> apex = name.zone().map(Zone::name);
     for (var planner : reporters) {
       var drifting = planner.getValue().names().get(owner);
-      if (drifting != null && counts(planner.getValue(), apex)) {
+      if (drifting != null && counts(planner.getValue(), name.zone().map(Zone::name))) {
         found.add(
             new Reported(
                 planner.getKey(),
@@ -228,7 +297,10 @@ public final class Reasons {
                 scope(planner.getKey()).covers(owner)));
       }
     }
-    for (BrokenFile file : apex.map(this::brokenFilesOf).orElse(List.of())) {
+    if (name.zone().isEmpty()) {
+      return;
+    }
+    for (BrokenFile file : of(name.zone().get()).brokenFiles()) {
       if (scope(file.report().planner()).covers(owner)) {
         found.add(file);
       }
@@ -236,12 +308,9 @@ public final class Reasons {
   }
 
   private List<BrokenFile> brokenFilesOf(DomainName apex) {
-    return brokenFiles.computeIfAbsent(
-        apex,
-        _ ->
-            state.planners().byKey().entrySet().stream()
-                .flatMap(it -> brokenFile(it.getKey(), it.getValue(), apex).stream())
-                .toList());
+    return state.planners().byKey().entrySet().stream()
+        .flatMap(it -> brokenFile(it.getKey(), it.getValue(), apex).stream())
+        .toList();
   }
 
   private Optional<BrokenFile> brokenFile(String planner, PlannerStatus status, DomainName apex) {
@@ -295,19 +364,18 @@ public final class Reasons {
   /// Only two plans matter: the newest one, and the newest one from files.
   private void addPlans(NameState name, List<Reason> found) {
     long newest = 0;
-    for (Plan.Sealed plan : newestFirst) {
+    for (PlanLookup lookup : newestFirst) {
+      Plan.Sealed plan = lookup.plan;
       if (!Fence.admits(plan.generation(), name)) {
         return;
       }
       boolean followsFiles = plan.origin().followsFiles();
       Optional<DomainName> listedAs =
-          newest == 0 || followsFiles ? listedAs(plan, name.owner()) : Optional.empty();
+          newest == 0 || followsFiles ? lookup.listedAs(name.owner()) : Optional.empty();
       if (listedAs.isEmpty()) {
         continue;
       }
-      if (differs
-          .computeIfAbsent(plan.generation(), _ -> PlannedChange.exists(state, plan))
-          .test(listedAs.get(), name)) {
+      if (lookup.differs(listedAs.get(), name)) {
         found.add(
             newest == 0
                 ? new WaitingPlan(plan, listedAs.get(), Optional.empty())
@@ -318,17 +386,6 @@ public final class Reasons {
       }
       newest = plan.generation();
     }
-  }
-
-  /// A plan may list a name as the outer side of a zone cut that does not exist.
-  private Optional<DomainName> listedAs(Plan.Sealed plan, DomainName owner) {
-    return plan.contents()
-        .endpoints()
-        .firstFrom(owner, _ -> true)
-        .map(Map.Entry::getKey)
-        .filter(it ->
-            it.equals(owner)
-                || (it.plain().equals(owner) && state.zones().at(it).owner().equals(owner)));
   }
 
   /// A plan that only a rejection keeps from a change is left out, because it would change nothing.
