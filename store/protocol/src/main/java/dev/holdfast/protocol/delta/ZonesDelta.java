@@ -117,9 +117,10 @@ public final class ZonesDelta {
     if (differ(signing, settings.signing())) {
       changes.add(new SigningChanged(was, is));
     }
-    // A rollout may hold copies of many names, so it is compared by identity.
+    // A rollout may hold copies of many names, so it is compared by identity. So is the trial of a
+    // gate, because watches report each trial, even if its answer equals the previous one.
     if (differ(rollOutPolicy, settings.rollOutPolicy())
-        || differ(gateTrial, settings.gateTrial())
+        || gateTrial.orElse(null) != settings.gateTrial().orElse(null)
         || rollOut.orElse(null) != is.rollOut().orElse(null)) {
       changes.add(new RollOutChanged(was, is));
     }
