@@ -154,6 +154,49 @@ final class AnswerIndexTest {
     assertThat(index.nextRefresh().orElseThrow().unusedChecks()).hasSize(1);
   }
 
+  /// The edit of a forgotten plan looks like a put, so the name then counts as static.
+  @Test
+  void aNameIsExaminedAgainWhenThePlanThatRemovedItsPoolsIsForgotten() {
+    run("create-zone example.");
+    agents.deploy("www.example." + POOL);
+    agents.deploy("www.example. A 60 10.0.0.1");
+    long removal = store.state().lastGeneration();
+    agents.deploy("www.example." + POOL + " 10.0.0.3");
+    run("rollback plan newest", "abandon " + removal);
+    assertThat(index.abnormal()).isEmpty();
+
+    while (store.state().plans().find(removal).isPresent()) {
+      run("open");
+      run("abandon " + store.state().lastGeneration());
+    }
+
+    assertThat(index.abnormal()).isNotEmpty().isEqualTo(newIndex().abnormal());
+  }
+
+  @Test
+  void aNameWithInheritedPoolsIsExaminedAgainWhenItsWaitingPlanIsAbandoned() {
+    run(
+        "create-zone example.",
+        "open files",
+        "stage newest 0 www.example. A 60 10.0.0.1 pool A 60 10.0.0.1 10.0.0.2",
+        "seal newest",
+        "enact newest all");
+    long plan = agents.plan("www.example." + POOL);
+    follow();
+    assertThat(index.dueCount()).isOne();
+
+    run("abandon " + plan);
+
+    assertThat(index.dueCount()).isZero();
+    assertThat(index.abnormal()).isEqualTo(newIndex().abnormal());
+  }
+
+  private AnswerIndex newIndex() {
+    AnswerIndex built = new AnswerIndex();
+    built.moveTo(store.state(), store.now());
+    return built;
+  }
+
   private void run(String... lines) {
     for (String line : lines) {
       store.accept("ada", ScriptCommand.parse(store.state(), line));

@@ -54,6 +54,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -76,6 +78,10 @@ public final class AnswerIndex {
   private final Map<DomainName, Definition> undefined = new LinkedHashMap<>();
 
   private final DefinedNames onTrial = new DefinedNames();
+
+  /// The names to examine again when the store forgets a plan, by the generation of that plan. See
+  /// [AnswerWriter#plansBehindCondition].
+  private final Map<Long, Set<DomainName>> byDecidingPlan = new TreeMap<>();
 
   private SortedTable<DomainName, NameCondition> abnormal = SortedTable.empty();
   private State state = State.EMPTY;
@@ -288,15 +294,22 @@ public final class AnswerIndex {
         .toList();
   }
 
-  /// The names without a definition at which a new plan waits.
+  /// The names without a definition at which a plan begins or ceases to wait, and the names whose
+  /// condition a forgotten plan has decided.
   private List<DomainName> ofPlans(PlansChanged plans) {
-    if (undefined.isEmpty()) {
-      return List.of();
+    List<DomainName> names = new ArrayList<>();
+    if (!undefined.isEmpty()) {
+      Stream.concat(plans.sealed().stream(), plans.unsealed().stream())
+          .flatMap(plan -> plan.contents().endpoints().keySet().stream())
+          .filter(undefined::containsKey)
+          .forEach(names::add);
     }
-    return plans.sealed().stream()
-        .flatMap(plan -> plan.contents().endpoints().keySet().stream())
-        .filter(undefined::containsKey)
-        .toList();
+    for (long generation : List.copyOf(byDecidingPlan.keySet())) {
+      if (plans.after().find(generation).isEmpty()) {
+        names.addAll(byDecidingPlan.remove(generation));
+      }
+    }
+    return names;
   }
 
   /// The names that a drain may concern which has begun, ended or expired.
@@ -377,6 +390,9 @@ public final class AnswerIndex {
       NameState name = names.at(owner);
       boolean isDefined = name.owner().equals(owner) && writer.hasCondition(name);
       noteTrial(owner, name);
+      for (long plan : writer.plansBehindCondition(name)) {
+        byDecidingPlan.computeIfAbsent(plan, _ -> new TreeSet<>()).add(owner);
+      }
       if (isDefined && state.zones().aliases().followers() > 0) {
         targets.add(new EndpointUpdate(name, name.endpoint().orElseThrow()));
       }

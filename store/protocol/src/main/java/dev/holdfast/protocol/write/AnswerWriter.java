@@ -93,21 +93,45 @@ public final class AnswerWriter {
     return name.provenance() instanceof Provenance.ByHand edit
         && edit.types().stream()
             .anyMatch(type ->
-                edit.definition().has(type)
-                    && !name.definition().has(type)
-                    && name.contents().has(type)
-                    && (hasLostPoolsToPut(name, type)
-                        || state.rejections().against(name.owner(), edit.wanted()).stream()
-                            .noneMatch(it -> it.type().equals(type))));
+                lacksPools(name, edit, type)
+                    && (!isRejected(name, edit, type) || hasLostPoolsToPut(name, type)));
   }
 
+  private static boolean lacksPools(NameState name, Provenance.ByHand edit, RecordType type) {
+    return edit.definition().has(type) && !name.definition().has(type) && name.contents().has(type);
+  }
+
+  private boolean isRejected(NameState name, Provenance.ByHand edit, RecordType type) {
+    return state.rejections().against(name.owner(), edit.wanted()).stream()
+        .anyMatch(it -> it.type().equals(type));
+  }
+
+  /// A history does not say whether an edit was a put, so each edit counts as one whose generation
+  /// is not that of a known plan.
   private boolean hasLostPoolsToPut(NameState name, RecordType type) {
+    return removalOfPools(name, type).filter(it -> state.plans().find(it).isEmpty()).isPresent();
+  }
+
+  /// The generation of the last edit of the pools, unless that was an undo.
+  private static Optional<Long> removalOfPools(NameState name, RecordType type) {
     return SetEdit.all(name.endpoint().orElseThrow(), type).stream()
         .filter(it -> it.before().definition().has(type))
         .findFirst()
-        .filter(
-            it -> !it.after().change().isUndo() && state.plans().find(it.generation()).isEmpty())
-        .isPresent();
+        .filter(it -> !it.after().change().isUndo())
+        .map(SetEdit::generation);
+  }
+
+  /// The plans that have removed pools of the name, and that decide its condition for as long as
+  /// the store knows them. The answer does not depend on these plans.
+  public List<Long> plansBehindCondition(NameState name) {
+    if (!(name.provenance() instanceof Provenance.ByHand edit)) {
+      return List.of();
+    }
+    return edit.types().stream()
+        .filter(type -> lacksPools(name, edit, type) && isRejected(name, edit, type))
+        .flatMap(type -> removalOfPools(name, type).stream())
+        .filter(it -> state.plans().find(it).isPresent())
+        .toList();
   }
 
   /// The condition of a name that [has one][#hasCondition]. This writes nothing.
