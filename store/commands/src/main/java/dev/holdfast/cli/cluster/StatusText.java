@@ -187,7 +187,7 @@ final class StatusText {
                 counted(status.getFrozenEndpointCount(), "name"))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" and "));
-    return frozen.isEmpty() ? "" : " Frozen: %s; see 'holdfast freezes'.".formatted(frozen);
+    return frozen.isEmpty() ? "" : " " + FreezeText.summary(frozen);
   }
 
   private static String drains(StatusResponse status) {

@@ -12,6 +12,7 @@ import dev.holdfast.cli.importing.PrimaryOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.Zone;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -92,9 +93,7 @@ public final class FollowZone extends ClusterCommand {
   /// A zone that was taken over must not be overwritten when this command is started again.
   private void requireFollowed(Zone zone) {
     if (zone.hasFreeze() && !FollowedZone.isFollowed(zone)) {
-      throw CommandException.refused(
-          "Zone %s is frozen: %s. Unfreeze it first: holdfast unfreeze --zone %s"
-              .formatted(zone.getName(), zone.getFreeze().getReason(), zone.getName()));
+      throw CommandException.refused(FreezeText.refusesZone(zone.getName(), zone.getFreeze()));
     }
     if (!zone.hasFreeze() && !replace) {
       throw CommandException.refused(

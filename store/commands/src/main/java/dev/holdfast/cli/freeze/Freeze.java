@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.FreezePurpose;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.OperatorAction;
@@ -69,8 +70,7 @@ public final class Freeze extends ClusterCommand {
         response,
         () ->
             EffectText.after(
-                "%s %s frozen. To unfreeze: holdfast unfreeze %s"
-                    .formatted(held.text(), held.verb(), held.arguments()),
+                FreezeText.begun(held.text() + " " + held.verb(), held.arguments()),
                 response.getHeader()));
     return ExitCode.DONE;
   }

@@ -9,6 +9,7 @@ import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.PlanRollBackScope;
 import dev.holdfast.v1.RollBackRequest;
@@ -121,9 +122,7 @@ public final class RollBack extends ClusterCommand {
   private static String withoutEffect(RollBackResponse response) {
     PlanRollBackScope scope = response.getScope();
     long left = scope.getAddedCount() + scope.getChangedAgainCount() + scope.getUnknownCount();
-    return (response.getFrozen()
-            ? " Frozen, also for failover; 'holdfast freezes' lists what to unfreeze."
-            : "")
+    return (response.getFrozen() ? " " + FreezeText.AFTER_OLD_ROLLBACK : "")
         + (left == 0
             ? ""
             : " Not restored: %s that the plan has added, or that may have changed again."

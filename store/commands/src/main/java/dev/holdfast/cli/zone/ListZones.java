@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.NameFilter;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.ListZonesResponse;
 import dev.holdfast.v1.Zone;
 import java.util.List;
@@ -61,8 +62,6 @@ final class ListZones extends ClusterCommand {
   }
 
   private static String frozen(Zone zone) {
-    return zone.hasFreeze()
-        ? "by %s: %s".formatted(zone.getFreeze().getFrozenBy(), zone.getFreeze().getReason())
-        : "-";
+    return zone.hasFreeze() ? FreezeText.cell(zone.getFreeze()) : "-";
   }
 }

@@ -38,6 +38,10 @@ public final class FreezeText {
   public static final String END_BEFORE_NEXT = "Unfreeze it first to freeze it again";
   public static final String LIST = "'holdfast freezes' lists the freezes";
 
+  /// What a leader of an older release has frozen with a rollback.
+  public static final String AFTER_OLD_ROLLBACK =
+      "Frozen, also for failover; 'holdfast freezes' lists what to unfreeze.";
+
   // The notes on an act, in which %s stands for its names.
   public static final String BEGINS =
       "The freeze stops all changes of %s. Frozen names do not fail over, so a backend that fails stays in their answers.";
@@ -145,6 +149,32 @@ public final class FreezeText {
 
   public static String missing(Area area) {
     return "there is no freeze of " + area;
+  }
+
+  /// The answer to `holdfast freeze`.
+  ///
+  /// @param subject with its verb, such as `Zone example. is`
+  /// @param arguments those that name the subject on the command line
+  public static String begun(String subject, String arguments) {
+    return "%s frozen. To unfreeze: holdfast unfreeze %s".formatted(subject, arguments);
+  }
+
+  /// The refusal of a command that finds the freeze before it sends a change.
+  public static String refusesZone(String zone, FreezeInForce freeze) {
+    return "Zone %s is frozen: %s. Unfreeze it first: holdfast unfreeze --zone %s"
+        .formatted(zone, freeze.getReason(), zone);
+  }
+
+  /// The cell in a list of zones.
+  public static String cell(FreezeInForce freeze) {
+    return "by %s: %s".formatted(freeze.getFrozenBy(), freeze.getReason());
+  }
+
+  /// The sentence in the status.
+  ///
+  /// @param counts such as `1 zone and 2 names`
+  public static String summary(String counts) {
+    return "Frozen: %s; see 'holdfast freezes'.".formatted(counts);
   }
 
   /// The line below the history of a name.
