@@ -33,6 +33,7 @@ import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.server.drift.CommitProgress;
 import dev.holdfast.server.drift.HeadScan;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.reason.ReasonText;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptedVersion;
@@ -290,6 +291,9 @@ class SourcesTest {
                 "a.example.",
                 DriftCause.DRIFT_CAUSE_ROLLED_BACK,
                 "The name differs from its files after a rollback by tester"));
+    assertThat(ReasonText.why(heads(dns).getFirst().getState()))
+        .as("the words of source list contain those of drift")
+        .contains(ReasonText.why(entries().getFirst().getCause()));
     String giveBack = "holdfast records give-back a.example.";
     assertThat(explanation("a.example."))
         .contains(

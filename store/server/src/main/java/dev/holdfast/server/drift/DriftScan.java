@@ -66,14 +66,6 @@ public final class DriftScan {
   /// All planners of one response together list this many zones by name.
   private static final int LISTED_ZONES = 10_000;
 
-  /// The causes of single names that keep a head from being fully applied, besides waiting plans.
-  private static final Set<DriftCause> KEEP_FILES_FROM_GOING_LIVE =
-      Set.of(
-          DriftCause.DRIFT_CAUSE_ROLLED_BACK,
-          DriftCause.DRIFT_CAUSE_NEWER_FILES,
-          DriftCause.DRIFT_CAUSE_FILE_ERROR,
-          DriftCause.DRIFT_CAUSE_NOT_PROPOSED);
-
   private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
   private static final Comparator<Entry> OLDEST_FIRST =
       Comparator.comparing(Entry::since).thenComparing(BY_KEY);
@@ -297,7 +289,7 @@ public final class DriftScan {
         .takeWhile(entry -> entry.name().isWithin(stored.zone()))
         .filter(entry -> !entry.key().isZone() && stored.hasOrHad(entry.key().name()))
         .anyMatch(entry ->
-            entry instanceof Planned || KEEP_FILES_FROM_GOING_LIVE.contains(untriedCause(entry)));
+            entry instanceof Planned || (entry instanceof Found it && it.reason().holdsHead()));
   }
 
   /// A name that has moved to the files of another source is no drift.

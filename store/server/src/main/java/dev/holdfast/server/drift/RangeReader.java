@@ -138,7 +138,8 @@ final class RangeReader {
     return names.stream().sorted().distinct().toList();
   }
 
-  /// Visits the names that may have a reason to be in the range although no plan waits there.
+  /// Visits the names that may have a reason to be in the range although no plan waits there. The
+  /// tests' `IndexComparison` searches all names, and fails if a table is missing here.
   private void visitListed(BiConsumer<DomainName, Object> visitor) {
     state
         .planners()

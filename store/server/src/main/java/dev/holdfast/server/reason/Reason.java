@@ -131,6 +131,22 @@ public sealed interface Reason {
     };
   }
 
+  /// Whether this reason, at a name of a source, explains why `source list` does not show the head
+  /// of that source as fully applied.
+  default boolean holdsHead() {
+    return switch (this) {
+      case Rejected _, RolledBack _, WaitingPlan _, CoveredPlan _, Refused _, BrokenFile _ -> true;
+      case Reported it ->
+          switch (it.drift().cause()) {
+            case NEWER_FILES, FILE_ERROR, NOT_PROPOSED -> true;
+            case CHANGED_BY_HAND, HEALTH_UNKNOWN, REMOVAL_LIMITED, LOOKUP_FAILED -> false;
+          };
+      // These hold a head only through a waiting plan, which is a reason of its own.
+      case NoZone _, Frozen _, RollOutAborted _, RollOutRunning _ -> false;
+      case ChangedManually _, LeftFiles _, HeldAnswer _ -> false;
+    };
+  }
+
   /// The reason as the API and the metrics name it.
   default DriftCause cause() {
     return switch (this) {

@@ -15,6 +15,7 @@ import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,6 +56,8 @@ final class IndexComparison {
       }
     }
     compareReasons(state.at(now), new DriftScan(index, conditions, state, now, Optional.empty()));
+    compareListedNames(
+        state.at(now), new DriftScan(index, conditions, state, now, Optional.empty()));
     Set<DomainName> taken = new HashSet<>();
     for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
       compareProgress(
@@ -82,6 +85,44 @@ final class IndexComparison {
             .contains(survey.message(entry).getCause());
       }
     }
+  }
+
+  /// The index visits only the names in some tables of the state. This search of all endpoints
+  /// finds a table that it misses, which a comparison with a new index would not.
+  private static void compareListedNames(State state, DriftScan survey) {
+    Set<DomainName> listed =
+        entries(survey)
+            .filter(it -> !it.key().isZone())
+            .map(DriftScan.Entry::name)
+            .collect(Collectors.toSet());
+    Reasons reasons = new Reasons(state);
+    for (Zone zone : state.zones().all()) {
+      for (DomainName owner : zone.endpoints().keySet()) {
+        NameState name = state.zones().at(state.zones().nameIn(zone.name(), owner));
+        if (!listed.contains(name.owner())) {
+          assertThat(reasons.at(name))
+              .as("the reasons of %s, which the drift does not list", name.owner())
+              .noneMatch(IndexComparison::isDriftByItself);
+        }
+      }
+    }
+  }
+
+  private static boolean isDriftByItself(Reason reason) {
+    return switch (reason) {
+      case Reason.Rejected _, Reason.RolledBack _, Reason.Reported _, Reason.CoveredPlan _ -> true;
+      case Reason.WaitingPlan it -> it.plan().origin().followsFiles();
+      case Reason.NoZone _,
+          Reason.Frozen _,
+          Reason.RollOutAborted _,
+          Reason.RollOutRunning _,
+          Reason.Refused _,
+          Reason.ChangedManually _,
+          Reason.BrokenFile _,
+          Reason.LeftFiles _,
+          Reason.HeldAnswer _ ->
+          false;
+    };
   }
 
   private static List<Object> results(DriftScan survey) {
