@@ -161,7 +161,7 @@ final class AnswerIndexTest {
     agents.deploy("www.example." + POOL);
     agents.deploy("www.example. A 60 10.0.0.1");
     long removal = store.state().lastGeneration();
-    agents.deploy("www.example." + POOL + " 10.0.0.3");
+    agents.plan("www.example." + POOL + " 10.0.0.3");
     run("rollback plan newest", "abandon " + removal);
     assertThat(index.abnormal()).isEmpty();
 
