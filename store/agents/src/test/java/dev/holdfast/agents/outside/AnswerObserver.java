@@ -1,12 +1,16 @@
 package dev.holdfast.agents.outside;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -20,11 +24,13 @@ import org.xbill.DNS.Type;
 /// an older answer after a newer one is found.
 final class AnswerObserver implements AutoCloseable {
 
+  private static final int MIN_ANSWERS = 20;
+
   private final SimpleResolver resolver;
   private final Message query;
   private final Thread thread;
   private final List<String> faults = new ArrayList<>();
-  private int answers;
+  private final AtomicInteger answers = new AtomicInteger();
   private long newest;
   private volatile boolean ended;
 
@@ -56,7 +62,7 @@ final class AnswerObserver implements AutoCloseable {
   }
 
   private void check(List<Record> records) {
-    answers++;
+    answers.incrementAndGet();
     long number = 0;
     for (Record record : records) {
       byte[] octets = ((ARecord) record).getAddress().getAddress();
@@ -68,14 +74,15 @@ final class AnswerObserver implements AutoCloseable {
     newest = Math.max(newest, number);
   }
 
-  /// Ends the observation.
+  /// Waits until the observer has seen enough answers, and ends the observation. A query to a
+  /// stopped server takes half a second, so a short test with restarts can end before that.
   ///
-  /// @return empty and older answers; a fault too if there were hardly any answers
+  /// @return empty and older answers
   List<String> faults() {
+    await("the observer has %d answers".formatted(MIN_ANSWERS))
+        .atMost(TestTimeouts.WAIT)
+        .until(answers::get, count -> count >= MIN_ANSWERS);
     close();
-    if (answers < 20) {
-      faults.add("only %d answers".formatted(answers));
-    }
     return faults;
   }
 
