@@ -79,9 +79,7 @@ public final class FollowersAgree implements CommandListener {
     if ((kind.isAfterPause() || !kind.isRefused())
         && sample.includes(kind, before, after.clock())) {
       onComparison.run();
-      long t0 = System.nanoTime(); // TMP
       compare(before.at(time), request.command(), after);
-      System.setProperty("spent", "" + (Long.getLong("spent", 0) + System.nanoTime() - t0)); // TMP
     }
   }
 
