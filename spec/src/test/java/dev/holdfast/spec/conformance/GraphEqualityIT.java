@@ -13,9 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,21 +33,25 @@ class GraphEqualityIT {
   private static final long MIN_STORED = 10_000;
   private static final int ROLL_BACK_WIDTH = 25;
 
+  private static final StorageSample STORAGE = new StorageSample();
+
+  /// By configuration. Both tests need the comparison of the smallest model.
+  private static final Map<String, Comparison.Result> COMPLETE = new HashMap<>();
+
   @Test
   @Tag("thorough")
   void specAndMachineTakeTheSameSteps() throws IOException {
-    StorageSample storage = new StorageSample();
-    Tally total = compare(configurations(), storage, Search.COMPLETE, REPORT);
-    total.add(compareRollBacks(storage));
+    Tally total = compare(configurations(), GraphEqualityIT::compareCompletely, REPORT);
+    total.add(compareRollBacks(STORAGE));
     assertThat(total.states()).as("states compared").isGreaterThanOrEqualTo(MIN_STATES);
     assertThat(total.stepsByAction().keySet()).as("actions taken").isEqualTo(actions());
     assertThat(total.refusalsByRule().keySet())
         .as("rules that refused")
         .isEqualTo(RulesInReach.inReach());
-    assertThat(storage.rules())
+    assertThat(STORAGE.rules())
         .as("rules that refused a stored request")
         .isEqualTo(RulesInReach.inReach());
-    assertThat(storage.requests()).as("stored requests").isGreaterThanOrEqualTo(MIN_STORED);
+    assertThat(STORAGE.requests()).as("stored requests").isGreaterThanOrEqualTo(MIN_STORED);
   }
 
   /// A rollback restores something only from the third generation on, which most small models lack.
@@ -69,12 +76,25 @@ class GraphEqualityIT {
   /// @param file takes the counts
   static Tally compare(List<String> configurations, Stack stack, Search search, Path file)
       throws IOException {
+    return compare(configurations, configuration -> compare(configuration, stack, search), file);
+  }
+
+  private static Comparison.Result compare(String configuration, Stack stack, Search search) {
+    return Comparison.of(
+        Specification.load(configuration), bounds -> new JavaMachine(bounds, stack), search);
+  }
+
+  private static Comparison.Result compareCompletely(String configuration) {
+    return COMPLETE.computeIfAbsent(configuration, it -> compare(it, STORAGE, Search.COMPLETE));
+  }
+
+  private static Tally compare(
+      List<String> configurations, Function<String, Comparison.Result> comparison, Path file)
+      throws IOException {
     Tally total = new Tally();
     StringBuilder report = new StringBuilder();
     for (String configuration : configurations) {
-      Comparison.Result result =
-          Comparison.of(
-              Specification.load(configuration), bounds -> new JavaMachine(bounds, stack), search);
+      Comparison.Result result = comparison.apply(configuration);
       report.append("%s, %s%n%s%n%n".formatted(configuration, result.bounds(), result.tally()));
       assertThat(result.disagreement()).as("disagreements under %s", configuration).isEmpty();
       assertThat(result.bounds().history())
@@ -95,7 +115,7 @@ class GraphEqualityIT {
     String configuration = System.getProperty("holdfast.conformance", Mutation.SMALL);
     List<CheckResult> results =
         SharedTlc.run(Checks.matching(configuration), ProgressListener.NONE);
-    Comparison.Result compared = Comparison.of(configuration, JavaMachine::new);
+    Comparison.Result compared = compareCompletely(configuration);
     assertThat(results).hasSize(1).allMatch(CheckResult::isAsExpected);
     assertThat(compared.disagreement()).isEmpty();
     assertThat(compared.tally().states()).isEqualTo(results.getFirst().distinctStates());
