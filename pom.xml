@@ -60,8 +60,7 @@
     <background.compiler>${optimising.compiler}</background.compiler>
     <!-- The AOT cache for the nodes that integration tests start. They inherit these options. -->
     <integration.cache>-XX:AOTCache=${project.build.directory}/nodes.aot -Xlog:aot*=off -Xlog:cds*=off</integration.cache>
-    <!-- Integration tests that only compute, and have no timeouts of their own. The profile "background" runs them at a low
-         priority. -->
+    <!-- Tests that only compute, and have no timeouts of their own. The profile "background" runs them at a low priority. -->
     <background.tests>none</background.tests>
     <!-- A test that waits for what never comes fails instead of holding up the build, and what all threads were at stands
          in its output. In a thread of its own, since not all waiting can be interrupted. -->
@@ -735,6 +734,16 @@
       <id>background</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>**/*$*</exclude>
+                <exclude>${background.tests}</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>

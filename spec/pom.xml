@@ -15,7 +15,8 @@
   <description>TLA+ modules, model configurations, the checker’s runner, checks of recorded traces.</description>
 
   <properties>
-    <background.tests>FastSetIT,LargeSetIT,LargerModelsIT,GraphEqualityIT,LargeGraphEqualityIT,ModuleComparisonIT,MutationIT</background.tests>
+    <!-- The tests that use SharedTlc or compare models with the code. Together they share the JVMs in which TLC is already compiled. -->
+    <background.tests>*SetIT,LargerModelsIT,*GraphEqualityIT,ModuleComparisonTest,ModuleComparisonIT,MutationIT,TraceIT,AnswerCheckIT,ConsensusCheckIT,CounterexampleIT,OwnModelIT</background.tests>
   </properties>
 
   <dependencies>
