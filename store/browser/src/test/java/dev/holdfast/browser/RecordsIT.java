@@ -527,6 +527,20 @@ class RecordsIT {
     press(page, "Roll back");
     confirm(page, "Roll back");
     assertThat(records("www.moved.example.")).containsExactly("A 300 192.0.2.30");
+
+    // The plan of the first import is cleaned, so the store no longer knows its size.
+    page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Overview")).click();
+    Locator changes = region(page, "Recent changes");
+    assertThat(changes).containsText("plan ");
+    assertThat(changes).not().containsText("undefined");
+    changes
+        .locator("[data-label=change]")
+        .filter(new Locator.FilterOptions().setHasText(Pattern.compile("^plan \\d+$")))
+        .first()
+        .getByRole(AriaRole.LINK)
+        .click();
+    assertThat(page.locator("main")).containsText("What it changed");
+    assertThat(page.locator("main")).not().containsText("of 0 names");
   }
 
   @Test

@@ -61,7 +61,7 @@ const picture = ({ planners, nodes, enactors }, rates = {}) => div({ class: 'pic
 
 const changed = ({ entry, entryCount, plan, actions }, set) => [
   when(entry.at),
-  plan ? [planLink(plan.generation), ` with ${counted(plan.endpointCount, 'name')}`]
+  plan ? [planLink(plan.generation), plan.endpointCount && ` with ${counted(plan.endpointCount, 'name')}`]
     : entry.result + (entryCount > 1 ? ` (the last of ${entryCount} steps)` : ''),
   subjects(plan ? [] : entry.subjects, 2),
   plan ? plan.author : entry.caller,

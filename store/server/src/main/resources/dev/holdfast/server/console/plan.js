@@ -127,7 +127,8 @@ const viewAll = ({ plans, more, targets, waitingPlans, enacted = {}, error, audi
     cut(more, `The newest ${SHOWN} plans are shown. 'holdfast plan list --limit N' lists more.`),
   ]));
 
-const share = (live, count = 0) => badge('', `${live} of ${counted(count, 'name')}`);
+// The store does not know the names of a cleaned plan.
+const share = (live, count) => (count ? badge('', `${live} of ${counted(count, 'name')}`) : '–');
 
 const enact = (generation, diff) => ({
   title: 'Enact',
@@ -151,7 +152,7 @@ function viewOne(data, user) {
     h1({}, `Plan ${generation}`),
     loaded(read, error, () => !plan && p({}, 'The store does not have this plan. It forgets old plans, whose changes stay in the journal.')),
     plan && p({}, stateOf({ ...plan, live: Number(found.liveEndpointCount || 0) }, waitingPlans), `. By ${plan.author}, `, when(plan.openedAt), `: ${planReason(plan) || 'no reason given'}`),
-    plan && p({}, 'Live at ', share(found.liveEndpointCount || 0, plan.endpointCount)),
+    plan?.endpointCount && p({}, 'Live at ', share(found.liveEndpointCount || 0, plan.endpointCount)),
     outcome(data),
     plan && user.mayChange && actionButtons([{ rollBack: { allOfPlan: generation, leaveUnfrozen: true } }], set),
     read && part('What it changed',
