@@ -29,7 +29,7 @@ final class EmptyCluster implements AutoCloseable {
       -XX:+UseCompactObjectHeaders -XX:+UseG1GC -XX:MaxNewSize=96m -XX:GCTimeRatio=2
       -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:-G1UseAdaptiveIHOP
       -XX:InitiatingHeapOccupancyPercent=70 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30
-      -XX:+UseTransparentHugePages
+      -XX:MaxTenuringThreshold=1 -XX:+UseTransparentHugePages
       -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:CICompilerCount=6\
       """;
 
