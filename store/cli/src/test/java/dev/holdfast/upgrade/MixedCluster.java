@@ -15,6 +15,7 @@ import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.v1.StatusResponse;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,13 +24,14 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
-/// Two voters with TLS, each run by the launcher of some release. With two voters, no change is
-/// accepted unless both releases have stored it.
+/// Voters with TLS, each run by the launcher of some release. There are two unless a test adds one,
+/// because two voters accept no change unless both releases have stored it.
 final class MixedCluster implements AutoCloseable {
 
   static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -64,13 +66,21 @@ final class MixedCluster implements AutoCloseable {
       return api;
     }
 
+    String id() {
+      return id;
+    }
+
+    InetSocketAddress dns() {
+      return new InetSocketAddress("127.0.0.1", ports.dns());
+    }
+
     private String grpc() {
       return "127.0.0.1:" + ports.grpc();
     }
 
     /// Starts the member, after it has stopped the process that ran it before.
     void start(Path launcher) throws IOException {
-      start(launcher, file(List.of(first.ports, second.ports)));
+      start(launcher, file(members.stream().map(member -> member.ports).toList()));
     }
 
     /// Starts the member as the only one of its cluster.
@@ -125,6 +135,7 @@ final class MixedCluster implements AutoCloseable {
   private final Path directory;
   private final CertificateAuthority authority;
   private final TlsFiles tls;
+  private final List<Member> members = new ArrayList<>();
   private final List<ChildProcess> running = new ArrayList<>();
 
   MixedCluster(Path directory) throws IOException {
@@ -133,8 +144,18 @@ final class MixedCluster implements AutoCloseable {
     authority.write(directory);
     authority.caller(CALLER, Duration.ofDays(1)).write(directory, CALLER);
     tls = tlsFiles(CALLER);
-    first = new Member("n1");
-    second = new Member("n2");
+    first = addMember();
+    second = addMember();
+  }
+
+  /// Adds a voter to a cluster that has not started yet.
+  Member addMember() throws IOException {
+    members.add(new Member("n" + (members.size() + 1)));
+    return members.getLast();
+  }
+
+  private List<String> servers() {
+    return members.stream().map(Member::grpc).toList();
   }
 
   private TlsFiles tlsFiles(String name) {
@@ -151,7 +172,7 @@ final class MixedCluster implements AutoCloseable {
 
   HoldfastClient connect() {
     return HoldfastClient.connect(
-        List.of(first.grpc(), second.grpc()),
+        servers(),
         ClientOptions.DEFAULT.withCredentials(Credentials.of(tls)).withDeadline(TIMEOUT));
   }
 
@@ -160,10 +181,14 @@ final class MixedCluster implements AutoCloseable {
     return program(launcher, arguments)
         .withVariables(
             Map.of(
-                "HOLDFAST_SERVERS", first.grpc() + "," + second.grpc(),
-                "HOLDFAST_CA_FILE", "ca.crt",
-                "HOLDFAST_CERT_FILE", CALLER + ".crt",
-                "HOLDFAST_KEY_FILE", CALLER + ".key"));
+                "HOLDFAST_SERVERS",
+                String.join(",", servers()),
+                "HOLDFAST_CA_FILE",
+                "ca.crt",
+                "HOLDFAST_CERT_FILE",
+                CALLER + ".crt",
+                "HOLDFAST_KEY_FILE",
+                CALLER + ".key"));
   }
 
   private Program program(Path launcher, String... arguments) {
@@ -216,7 +241,7 @@ final class MixedCluster implements AutoCloseable {
   ///
   /// @param after what the cluster did last, for the message of a failure
   void assertNoDifferenceFound(String after) {
-    for (Member member : List.of(first, second)) {
+    for (Member member : members) {
       assertThat(member.status().getDifferingNodeIdsList())
           .as("members whose checksum differs after %s", after)
           .isEmpty();
@@ -226,31 +251,39 @@ final class MixedCluster implements AutoCloseable {
   /// Waits until the members have compared their checksums of everything so far, and compares the
   /// hashes of their whole states.
   void assertSameState(String after) {
-    long applied = Math.max(first.status().getAppliedIndex(), second.status().getAppliedIndex());
+    long applied = highest(StatusResponse::getAppliedIndex);
     until(
         "the members have compared their checksums after " + after,
         () -> {
           assertNoDifferenceFound(after);
-          return Math.max(first.status().getComparedIndex(), second.status().getComparedIndex())
-              >= applied;
+          return highest(StatusResponse::getComparedIndex) >= applied;
         });
     until(
-        "both members are at the same log index after " + after,
+        "all members are at the same log index after " + after,
         () -> {
-          // Both at once, because the leader's work for signed zones keeps adding entries.
-          CompletableFuture<StatusResponse> pending =
-              CompletableFuture.supplyAsync(first::hashed, Thread::startVirtualThread);
-          StatusResponse other = second.hashed();
-          StatusResponse one = pending.join();
-          if (one.getStateHashIndex() != other.getStateHashIndex()) {
+          // All at once, because the leader's work for signed zones keeps adding entries.
+          List<CompletableFuture<StatusResponse>> pending =
+              members.stream()
+                  .map(member ->
+                      CompletableFuture.supplyAsync(member::hashed, Thread::startVirtualThread))
+                  .toList();
+          List<StatusResponse> all = pending.stream().map(CompletableFuture::join).toList();
+          StatusResponse one = all.getFirst();
+          if (all.stream()
+              .anyMatch(other -> other.getStateHashIndex() != one.getStateHashIndex())) {
             return false;
           }
-          assertThat(one.getStateHash())
-              .as("the hash of the state after %s", after)
-              .isNotEmpty()
-              .isEqualTo(other.getStateHash());
+          assertThat(one.getStateHash()).as("the hash of the state after %s", after).isNotEmpty();
+          assertThat(all)
+              .as("the hashes of the state after %s", after)
+              .extracting(StatusResponse::getStateHash)
+              .containsOnly(one.getStateHash());
           return true;
         });
+  }
+
+  private long highest(ToLongFunction<StatusResponse> index) {
+    return members.stream().map(Member::status).mapToLong(index).max().orElseThrow();
   }
 
   /// Waits for a condition, but fails as soon as a process has ended.
@@ -300,7 +333,6 @@ final class MixedCluster implements AutoCloseable {
   @Override
   public void close() {
     running.forEach(ChildProcess::kill);
-    first.api.close();
-    second.api.close();
+    members.forEach(member -> member.api.close());
   }
 }

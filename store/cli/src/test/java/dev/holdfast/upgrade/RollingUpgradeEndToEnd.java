@@ -1,0 +1,281 @@
+package dev.holdfast.upgrade;
+
+import static dev.holdfast.upgrade.UpgradeEndToEnd.NEW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.upgrade.MixedCluster.Member;
+import dev.holdfast.v1.ListRecordSetsRequest;
+import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.RecordSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
+
+/// Goal: while three nodes are upgraded as the manual says, no write fails or is lost, no answer
+/// changes without a write, and no node answers with an older value than it has answered with.
+@Tag("full-only")
+class RollingUpgradeEndToEnd {
+
+  private static final String ZONE = "rolling.test.";
+  private static final int WRITERS = 4;
+  private static final int WRITES_PER_STEP = 100;
+  private static final int PASSES_PER_STEP = 3;
+
+  /// Without a pause, the clients would leave a starting node too little CPU time.
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  private static final String ZONE_FILE =
+      """
+      $TTL 60
+      @       SOA   ns admin 1 3600 600 864000 60
+      @       NS    ns
+      @       MX    10 www
+      ns      A     192.0.2.53
+      www     A     192.0.2.1
+      www     A     192.0.2.2
+      www     AAAA  2001:db8::1
+      other   CNAME www
+      *.any   A     192.0.2.3
+      _s._tcp SRV   1 1 443 www
+      cut     NS    ns.cut
+      ns.cut  A     192.0.2.4
+      old     DNAME any
+      """;
+
+  /// No write changes the answers to these questions.
+  private static final List<String> QUESTIONS =
+      List.of(
+          "@ NS",
+          "@ MX",
+          "www A",
+          "www AAAA",
+          "www TXT",
+          "other A",
+          "x.any A",
+          "any A",
+          "_s._tcp SRV",
+          "x.cut A",
+          "x.old A",
+          "missing A");
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
+
+  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+  /// How often each node has answered all questions.
+  private final Map<Member, AtomicInteger> passes = new HashMap<>();
+
+  private final List<Future<Void>> load = new ArrayList<>();
+  private volatile boolean stopped;
+
+  /// This node may answer SERVFAIL until the leader has brought it up to date.
+  private volatile Member restarted;
+
+  @Test
+  void upgradeUnderWritesLosesNothingAndChangesNoAnswer() throws Exception {
+    Path old = Release.LAST.launcher();
+    try (MixedCluster cluster = new MixedCluster(directory)) {
+      List<Member> members = List.of(cluster.first, cluster.second, cluster.addMember());
+      for (Member member : members) {
+        member.start(old);
+        passes.put(member, new AtomicInteger());
+      }
+      cluster.lead(members.getLast());
+      Files.writeString(directory.resolve(ZONE + "zone"), "$ORIGIN " + ZONE + "\n" + ZONE_FILE);
+      cluster.command(old, "zone", "import", ZONE + "zone", "--timeout", "3m").output();
+
+      try (HoldfastClient client = cluster.connect();
+          ExecutorService threads = Executors.newCachedThreadPool()) {
+        try {
+          startLoad(cluster, client, threads);
+          awaitLoad(cluster);
+          for (Member member : members) {
+            cluster.command(NEW, "cluster", "may-stop", member.id(), "--wait", "3m").output();
+            restarted = member;
+            member.start(NEW);
+            awaitLoad(cluster);
+            restarted = null;
+          }
+          cluster.awaitNewestFormat();
+          awaitLoad(cluster);
+        } finally {
+          stopped = true;
+        }
+        for (Future<Void> task : load) {
+          task.get();
+        }
+        assertThat(
+                client
+                    .recordSets()
+                    .list(ListRecordSetsRequest.getDefaultInstance())
+                    .map(LiveEndpoint::getName)
+                    .filter(name -> name.startsWith("write-")))
+            .containsExactlyInAnyOrderElementsOf(acknowledged);
+      }
+      cluster.assertSameState("the upgrade");
+    }
+  }
+
+  private void startLoad(MixedCluster cluster, HoldfastClient client, ExecutorService threads) {
+    for (int writer = 0; writer < WRITERS; writer++) {
+      client.recordSets().put(request(writer, 0));
+      acknowledged.add(written(writer, 0));
+      load.add(threads.submit(writing(client, writer)));
+    }
+    for (Member member : passes.keySet()) {
+      Map<String, List<String>> before = new HashMap<>();
+      cluster.until(member.id() + " answers for the zone", () -> readAnswers(member, before));
+      assertThat(before.get("other A")).anyMatch(line -> line.endsWith("192.0.2.2"));
+      load.add(threads.submit(asking(member, before)));
+    }
+  }
+
+  /// Returns false if the node is too busy to respond, or lacks the last of the first writes.
+  private boolean readAnswers(Member member, Map<String, List<String>> answers) {
+    try {
+      if (ask(member, counter(WRITERS - 1) + " TXT").getRcode() != Rcode.NOERROR) {
+        return false;
+      }
+      for (String question : QUESTIONS) {
+        answers.put(question, content(ask(member, question)));
+      }
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /// Waits for further writes, and for further answers of every node.
+  private void awaitLoad(MixedCluster cluster) {
+    int writes = acknowledged.size() + WRITES_PER_STEP;
+    passes.values().forEach(count -> count.set(0));
+    cluster.until(
+        "the writes and the answers go on",
+        () -> {
+          for (Future<Void> task : load) {
+            if (task.isDone()) {
+              task.get();
+            }
+          }
+          return acknowledged.size() >= writes
+              && passes.values().stream().allMatch(count -> count.get() >= PASSES_PER_STEP);
+        });
+  }
+
+  private Callable<Void> writing(HoldfastClient client, int writer) {
+    return () -> {
+      for (int number = 1; !stopped; number++) {
+        client.recordSets().put(request(writer, number));
+        acknowledged.add(written(writer, number));
+        Thread.sleep(PAUSE);
+      }
+      return null;
+    };
+  }
+
+  /// Creates a name, and raises the writer's counter.
+  private static PutRecordSetsRequest request(int writer, int number) {
+    RecordSet.Builder set =
+        RecordSet.newBuilder().setType("TXT").setTtlSeconds(60).addValues(Integer.toString(number));
+    return PutRecordSetsRequest.newBuilder()
+        .addRecordSets(set.setName(written(writer, number)))
+        .addRecordSets(set.setName(counter(writer) + "." + ZONE))
+        .build();
+  }
+
+  private static String written(int writer, int number) {
+    return "write-%d-%d.%s".formatted(writer, number, ZONE);
+  }
+
+  private static String counter(int writer) {
+    return "counter-" + writer;
+  }
+
+  private Callable<Void> asking(Member member, Map<String, List<String>> before) {
+    return () -> {
+      int[] highest = new int[WRITERS];
+      while (!stopped) {
+        try {
+          for (String question : QUESTIONS) {
+            assertThat(content(ask(member, question)))
+                .as("the answer of %s to %s", member.id(), question)
+                .isEqualTo(before.get(question));
+          }
+          for (int writer = 0; writer < WRITERS; writer++) {
+            int number = number(ask(member, counter(writer) + " TXT"));
+            assertThat(number)
+                .as("%s at %s", counter(writer), member.id())
+                .isGreaterThanOrEqualTo(highest[writer]);
+            highest[writer] = number;
+          }
+          passes.get(member).incrementAndGet();
+        } catch (IOException _) {
+          // The node restarts. Each step waits until it answers again.
+        }
+        Thread.sleep(PAUSE);
+      }
+      return null;
+    };
+  }
+
+  private static int number(Message response) {
+    assertThat(response.getSection(Section.ANSWER)).as("%s", response).hasSize(1);
+    TXTRecord text = (TXTRecord) response.getSection(Section.ANSWER).getFirst();
+    return Integer.parseInt(text.getStrings().getFirst());
+  }
+
+  private Message ask(Member member, String question) throws IOException {
+    String[] words = question.split(" ", 2);
+    Name name = Name.fromString(words[0], Name.fromString(ZONE));
+    SimpleResolver resolver = new SimpleResolver(member.dns());
+    resolver.setTimeout(Duration.ofSeconds(1));
+    Message response =
+        resolver.send(Message.newQuery(Record.newRecord(name, Type.value(words[1]), DClass.IN)));
+    if (member.equals(restarted) && response.getRcode() == Rcode.SERVFAIL) {
+      throw new IOException(member.id() + " is not ready");
+    }
+    return response;
+  }
+
+  /// The flags and records of a response in a fixed order, without the serial that writes raise.
+  private static List<String> content(Message response) {
+    Stream<String> records =
+        Stream.of(Section.ANSWER, Section.AUTHORITY, Section.ADDITIONAL)
+            .flatMap(section ->
+                response.getSection(section).stream()
+                    .map(it -> section + " " + (it.getType() == Type.SOA ? "SOA" : it)));
+    return Stream.concat(
+            Stream.of(Rcode.string(response.getRcode()), response.getHeader().printFlags()),
+            records.sorted())
+        .toList();
+  }
+}
