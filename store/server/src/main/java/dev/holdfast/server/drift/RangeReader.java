@@ -56,7 +56,7 @@ final class RangeReader {
     }
 
     boolean is(Hold hold, Reason by) {
-      return by.holdOn(plan, name) == hold;
+      return by.holdOn(plan, listedAs, name) == hold;
     }
 
     /// A rejection does not count, because the plan can go live without the rejected value.

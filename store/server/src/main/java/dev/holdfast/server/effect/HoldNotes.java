@@ -4,7 +4,6 @@ import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
-import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.delta.StateChange;
 import dev.holdfast.protocol.delta.StateDelta;
 import dev.holdfast.protocol.delta.ZoneChange;
@@ -125,18 +124,18 @@ final class HoldNotes {
   /// A plan that brings a rejected value does not count, because it never goes live by itself.
   private static Optional<Long> waitingPlan(NameState name, List<Reason> reasons) {
     for (Reason reason : reasons) {
-      if (reason instanceof Reason.WaitingPlan(var plan, _, _)
-          && !isRejected(plan, name, reasons)) {
-        return Optional.of(plan.generation());
+      if (reason instanceof Reason.WaitingPlan waiting && !isRejected(waiting, name, reasons)) {
+        return Optional.of(waiting.plan().generation());
       }
     }
     return Optional.empty();
   }
 
-  private static boolean isRejected(Plan.Sealed plan, NameState name, List<Reason> reasons) {
+  private static boolean isRejected(
+      Reason.WaitingPlan waiting, NameState name, List<Reason> reasons) {
     for (Reason reason : reasons) {
       if (reason instanceof Reason.Rejected) {
-        return reason.holdOn(plan, name) == Reason.Hold.STOPS;
+        return reason.holdOn(waiting.plan(), waiting.listedAs(), name) == Reason.Hold.STOPS;
       }
     }
     return false;

@@ -109,10 +109,13 @@ public sealed interface Reason {
     NONE
   }
 
-  default Hold holdOn(Plan.Sealed plan, NameState name) {
+  /// @param listedAs the name as the plan lists it, which may be one side of a zone cut
+  default Hold holdOn(Plan.Sealed plan, DomainName listedAs, NameState name) {
     return switch (this) {
       case Rejected(var rejections) ->
-          PlanEdits.awaited(plan, name).values().stream()
+          PlanEdits.awaited(plan, new NameState(listedAs, name.zone(), name.endpoint()))
+                  .values()
+                  .stream()
                   .anyMatch(value -> rejections.stream().anyMatch(it -> it.isIn(value)))
               ? Hold.STOPS
               : Hold.NONE;
