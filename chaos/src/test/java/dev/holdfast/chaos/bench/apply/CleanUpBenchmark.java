@@ -13,6 +13,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /// CleanUp that deletes 1 000 sealed plans of 100 endpoints each, which were never enacted, and
 /// which a newer plan replaces at all their endpoints. They name 1 000 endpoints in all.
@@ -42,7 +43,7 @@ public class CleanUpBenchmark {
   private Round round;
 
   @Setup
-  public void fill() {
+  public void fill(BenchmarkParams run) {
     LoadedStore store = LoadedStore.shared(endpoints);
     int[] concerned = IntStream.of(Endpoints.drawn(endpoints)).limit(CONCERNED).toArray();
     int[] orders = Endpoints.drawn(CONCERNED);
@@ -57,7 +58,8 @@ public class CleanUpBenchmark {
     }
     Command.CleanUp cleanUp = new Command.CleanUp(1, Duration.ofDays(1), Optional.empty());
     round =
-        new Round(store.state(), List.of(cleanUp), 1, CleanUpBenchmark::deletedAll).warmedUp(20);
+        new Round(store.state(), List.of(cleanUp), 1, CleanUpBenchmark::deletedAll)
+            .warmedUp(run, 20);
   }
 
   private static boolean deletedAll(Outcome outcome) {

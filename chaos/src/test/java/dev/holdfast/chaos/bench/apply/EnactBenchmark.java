@@ -11,6 +11,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /// EnactPlan of a slice of a plan. The endpoints of a slice are spread over the zone, which is the
 /// worst case. If a slice is larger than the zone, its remaining endpoints are new.
@@ -26,7 +27,7 @@ public class EnactBenchmark {
   private Round round;
 
   @Setup
-  public void fill() {
+  public void fill(BenchmarkParams run) {
     LoadedStore store = LoadedStore.shared(endpoints);
     int[] drawn = Endpoints.drawn(Math.max(endpoints, slice));
     long generation = store.seal(IntStream.of(drawn).distinct().toArray(), 2);
@@ -36,7 +37,7 @@ public class EnactBenchmark {
             .toList();
     round =
         new Round(store.state(), enactments, Math.max(1, 1_000 / slice), this::enactedAll)
-            .warmedUp(Math.max(20, 100_000 / slice));
+            .warmedUp(run, Math.max(20, 100_000 / slice));
   }
 
   private Command.EnactPlan enact(long generation, int[] drawn, int from) {

@@ -11,6 +11,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /// PutRecordSets of one record set: the A addresses of one endpoint, anywhere in the zone.
 @State(Scope.Thread)
@@ -22,7 +23,7 @@ public class PutBenchmark {
   private Round round;
 
   @Setup
-  public void fill() {
+  public void fill(BenchmarkParams run) {
     List<Command.PutRecordSets> puts =
         IntStream.of(Endpoints.drawn(endpoints)).mapToObj(PutBenchmark::put).toList();
     round =
@@ -31,7 +32,7 @@ public class PutBenchmark {
                 puts,
                 1_000,
                 outcome -> outcome instanceof Outcome.RecordSetsPut)
-            .warmedUp(100_000);
+            .warmedUp(run, 100_000);
   }
 
   static Command.PutRecordSets put(int endpoint) {

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import java.util.List;
 import java.util.function.Predicate;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /// Applies commands one after the other, each to the state that the last one left, and returns to
 /// the first state after a fixed number.
@@ -34,9 +35,11 @@ final class Round {
   }
 
   /// Applies as many commands as the compiler needs to finish. A warm-up by time would be too short
-  /// on a busy machine.
-  Round warmedUp(int commands) {
-    for (int i = 0; i < commands; i++) {
+  /// on a busy machine. A run without a warm-up needs no compiler, so it only goes on until the
+  /// first state has returned.
+  Round warmedUp(BenchmarkParams run, int commands) {
+    int count = run.getWarmup().getCount() == 0 ? inARow + 1 : commands;
+    for (int i = 0; i < count; i++) {
       apply();
     }
     return this;
