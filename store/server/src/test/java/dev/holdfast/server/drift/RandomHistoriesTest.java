@@ -86,6 +86,12 @@ class RandomHistoriesTest {
             DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE);
   }
 
+  /// The small size has no seed with this case.
+  @Test
+  void aRejectedValueIsFoundAtTheOuterSideOfAZoneCutThatDoesNotExist() {
+    play(42, new IndexComparison(new HashSet<>()));
+  }
+
   private void play(int seed, IndexComparison index) {
     random = new Random(seed);
     store = new TestStore();
