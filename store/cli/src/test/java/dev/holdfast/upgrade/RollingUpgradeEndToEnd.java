@@ -239,7 +239,7 @@ class RollingUpgradeEndToEnd {
           }
           passes.get(member).incrementAndGet();
         } catch (IOException _) {
-          // The node restarts. Each step waits until it answers again.
+          // The node restarts, or is too busy to respond in time. Each step waits for its answers.
         }
         Thread.sleep(PAUSE);
       }
