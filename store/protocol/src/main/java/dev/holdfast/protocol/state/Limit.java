@@ -12,31 +12,31 @@ import java.util.function.BiFunction;
 /// format version: see [Rules].
 public enum Limit {
   /// Plans that are open at a time, of one caller.
-  OPEN_PLANS_OF_CALLER(Rule.TOO_MANY_OPEN_PLANS, 64, "open plans of one caller", Remedy.OPEN),
+  OPEN_PLANS_OF_CALLER(Rule.TOO_MANY_OPEN_PLANS, 64, "open plans of one principal", Remedy.OPEN),
 
   /// Plans that are open at a time, of all callers.
-  OPEN_PLANS(Rule.TOO_MANY_OPEN_PLANS, 1_024, "open plans of all callers", Remedy.OPEN),
+  OPEN_PLANS(Rule.TOO_MANY_OPEN_PLANS, 1_024, "open plans of all principals", Remedy.OPEN),
 
   /// Sealed plans whose contents are kept.
   SEALED_PLANS(
       Rule.TOO_MANY_PLANS,
       2_000,
-      "sealed plans that are not yet enacted, or that outside targets hold",
+      "sealed plans that are not yet enacted, or that external providers hold",
       Remedy.SEALED),
 
-  /// Octets of record sets in the open plans of one caller: see
+  /// Octets of record sets in the open plans of one principal: see
   /// [dev.holdfast.plan.PlanContents#octets].
   STAGED_OCTETS_OF_CALLER(
       Rule.STAGED_OCTETS_OF_CALLER,
       128L << 20,
-      "size of the open plans of one caller",
+      "size of the open plans of one principal",
       Remedy.STAGED),
 
   /// Octets of record sets in all plans together, open or sealed.
   STAGED_OCTETS(Rule.STAGED_OCTETS, 512L << 20, "size of all open and sealed plans", Remedy.SEALED),
 
   /// Endpoints in one plan.
-  PLAN_ENDPOINTS(Rule.PLAN_SIZE, 2_000_000, "endpoints in one plan", Remedy.SPLIT),
+  PLAN_ENDPOINTS(Rule.PLAN_SIZE, 2_000_000, "names in one plan", Remedy.SPLIT),
 
   /// Record sets at one name.
   RECORD_SETS(Rule.ENDPOINT_SIZE, 100, "record sets at one name", Remedy.SPREAD),
@@ -46,7 +46,7 @@ public enum Limit {
       Rule.ENDPOINT_SIZE, 1L << 20, "size of the record sets at one name", Remedy.SPREAD),
 
   /// Endpoints that are frozen at a time.
-  FROZEN_ENDPOINTS(Rule.TOO_MANY_FREEZES, 2_000_000, "frozen endpoints", Remedy.UNFREEZE),
+  FROZEN_ENDPOINTS(Rule.TOO_MANY_FREEZES, 2_000_000, "frozen names", Remedy.UNFREEZE),
 
   /// Zones that are frozen at a time.
   FROZEN_ZONES(Rule.TOO_MANY_FREEZES, 100_000, "frozen zones", Remedy.UNFREEZE),
@@ -55,7 +55,7 @@ public enum Limit {
   GUARDED_ENDPOINTS(
       Rule.TOO_MANY_GUARD_SETTINGS,
       100_000,
-      "endpoints of one zone that have guards of their own",
+      "names of one zone that have guards of their own",
       Remedy.GUARD_ZONE),
 
   /// Drains that have not expired.
@@ -64,20 +64,20 @@ public enum Limit {
   DRAINS_OF_CALLER(
       Rule.TOO_MANY_DRAINS,
       500,
-      "drains of one caller that is no operator of the whole store",
+      "drains of one principal that is no operator of the whole store",
       Remedy.UNDRAIN),
 
   /// External providers.
-  TARGETS(Rule.TOO_MANY_TARGETS, 64, "outside targets", Remedy.FORGET),
+  TARGETS(Rule.TOO_MANY_TARGETS, 64, "external providers", Remedy.FORGET),
 
   /// Claims in force or not yet forgotten, of all targets together.
-  CLAIMS(Rule.TOO_MANY_CLAIMS, 256, "claims on plans for outside targets", Remedy.EXPIRE),
+  CLAIMS(Rule.TOO_MANY_CLAIMS, 256, "claims on plans for external providers", Remedy.EXPIRE),
 
   /// Endpoints that all targets together are reported to hold.
   REPORTS(
       Rule.TOO_MANY_REPORTS,
       2_000_000,
-      "endpoints in the reports of all outside targets",
+      "names in the reports of all external providers",
       Remedy.FORGET),
 
   /// Planners whose reports of backends have not expired.
@@ -112,7 +112,7 @@ public enum Limit {
       Remedy.REVOKE_OVERRIDE),
 
   /// Roles granted, to all principals together.
-  GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted to all callers", Remedy.REVOKE_ROLE),
+  GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted to all principals", Remedy.REVOKE_ROLE),
 
   /// Bearer tokens that have not expired or are not forgotten yet.
   TOKENS(Rule.TOO_MANY_TOKENS, 10_000, "bearer tokens", Remedy.REVOKE_TOKEN);
