@@ -82,6 +82,7 @@ class OutageProtocolIT {
         Observer.start(side.targets(), Region.QUESTIONS, pace, Stopwatch.start())) {
       for (int plan = 0; plan < plans; plan++) {
         side.advance();
+        observer.log().awaitMore(NODES, 25);
       }
       return observer.log();
     }
