@@ -40,7 +40,8 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /// Goal: while three nodes are upgraded as the manual says, no write fails or is lost, no answer
-/// changes without a write, and no node answers with an older value than it has answered with.
+/// changes without a write, and no node answers with an older value than it has answered with. Only
+/// the node that restarts may leave a question unanswered.
 @Tag("full-only")
 class RollingUpgradeEndToEnd {
 
@@ -51,6 +52,9 @@ class RollingUpgradeEndToEnd {
 
   /// Without a pause, the clients would leave a starting node too little CPU time.
   private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /// A resolver would wait less, but a busy machine can stop a node's JVM for seconds.
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String ZONE_FILE =
       """
@@ -97,7 +101,7 @@ class RollingUpgradeEndToEnd {
   private final List<Future<Void>> load = new ArrayList<>();
   private volatile boolean stopped;
 
-  /// This node may answer SERVFAIL until the leader has brought it up to date.
+  /// This node may be silent, and then answer SERVFAIL until the leader has brought it up to date.
   private volatile Member restarted;
 
   @Test
@@ -238,8 +242,10 @@ class RollingUpgradeEndToEnd {
             highest[writer] = number;
           }
           passes.get(member).incrementAndGet();
-        } catch (IOException _) {
-          // The node restarts, or is too busy to respond in time. Each step waits for its answers.
+        } catch (IOException unanswered) {
+          if (!member.equals(restarted)) {
+            throw new AssertionError(member.id() + " has left a question unanswered", unanswered);
+          }
         }
         Thread.sleep(PAUSE);
       }
@@ -257,7 +263,7 @@ class RollingUpgradeEndToEnd {
     String[] words = question.split(" ", 2);
     Name name = Name.fromString(words[0], Name.fromString(ZONE));
     SimpleResolver resolver = new SimpleResolver(member.dns());
-    resolver.setTimeout(Duration.ofSeconds(1));
+    resolver.setTimeout(ANSWER_TIMEOUT);
     Message response =
         resolver.send(Message.newQuery(Record.newRecord(name, Type.value(words[1]), DClass.IN)));
     if (member.equals(restarted) && response.getRcode() == Rcode.SERVFAIL) {
