@@ -25,7 +25,7 @@ CONSTANTS
 
 ASSUME Disturbances \subseteq
     { "stall", "open early", "omit", "abandon", "overtake", "roll back",
-      "delete", "other team", "forget" }
+      "delete", "other team", "other edit", "forget" }
 
 VARIABLES
     repo,        \* the files of each commit, the oldest first
@@ -320,6 +320,18 @@ JoinSource(n) ==
     /\ head' = [head EXCEPT !.marks = @ \ {n}, !.due = @ \ {n}]
     /\ UNCHANGED <<repo, work, generation, plans, live, asOf>>
 
+(* The second team edits a name that it got first. Our head may have that  *)
+(* name too, or get it from a stalled planner that has found it as wanted. *)
+OtherEdit(n) ==
+    /\ Disturb({"other edit"}) /\ theirs[n] = "first" /\ Waiting(n) = {}
+    /\ Write({n}, 3 - Zone[n], Absent)
+    /\ LET Adds(w) == w.commit # 0 /\ n \in Named(repo[w.commit])
+       IN  IF n \in head.names THEN DoubtIf(OtherEditDoubts)
+           ELSE /\ head' = head
+                /\ work' = [p \in Planners |->
+                      IF LateOtherEditDoubts /\ Adds(work[p]) THEN Missing(work[p], "doubt")
+                      ELSE work[p]]
+
 (* An operator stops the planners, and makes the store forget their        *)
 (* source.                                                                 *)
 ForgetSource ==
@@ -361,6 +373,7 @@ Next ==
     \/ Tick
     \/ \E k \in 1..Commits : AbandonPlan(k)
     \/ \E n \in Names : Overtake(n) \/ RollBack(n) \/ GiveBack(n) \/ Delete(n) \/ JoinSource(n)
+    \/ \E n \in Names : OtherEdit(n)
     \/ ForgetSource
 
 Spec == Init /\ [][Next]_vars

@@ -13,6 +13,7 @@ ASSUME Without \subseteq
       "doubt outlasts offer", "rollback holds", "giving back doubts",
       "return unmarks", "retirement moves", "host is kept",
       "other source keeps", "first source decides", "files keep name",
+      "other edit doubts", "late other edit doubts",
       "forgetting marks nothing", "way back exists", "way back needs all",
       "way back needs head", "restart forgets head", "rejected stays",
       "former digests count", "unknown is contested", "outvoted stays",
@@ -92,6 +93,12 @@ OtherSourceKeeps == "other source keeps" \notin Without
 
 \* Of two sources with one name, only the first may plan it.
 FirstSourceDecides == "first source decides" \notin Without
+
+\* An edit by the first of them marks the head of the second as dirty.
+OtherEditDoubts == "other edit doubts" \notin Without
+
+\* That also holds if a stalled planner adds the name to that head afterwards.
+LateOtherEditDoubts == "late other edit doubts" \notin Without
 
 \* The permission to retire names lets nobody delete a name of a head.
 FilesKeepName == "files keep name" \notin Without

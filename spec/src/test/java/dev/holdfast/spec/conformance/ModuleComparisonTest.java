@@ -32,6 +32,7 @@ class ModuleComparisonTest {
     "Head,                PlanAtOnce SealPlan OfferVersions Retire Tick",
     "Head_mail,           PlanAtOnce Retire",
     "Head_teams,          PlanAtOnce Delete",
+    "Head_shared,         PlanAtOnce OfferVersions",
     "Versions_unordered,  OfferVersions",
     "Returns,             GiveBack",
     "FileSoas,            OfferVersions SealPlan EnactPlan",

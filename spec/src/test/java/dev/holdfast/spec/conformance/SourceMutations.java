@@ -135,7 +135,17 @@ final class SourceMutations {
             "Head_mail",
             "a give-back unnoticed",
             "GiveBack",
-            edit(LIVENESS, "released.markedDirty(change)", "released")));
+            edit(LIVENESS, "released.markedDirty(change)", "released")),
+        Mutation.in(
+            "Head_shared",
+            "another source's edit unnoticed",
+            "OtherEdit",
+            edit(LIVENESS, "noted.markedDirty(change)", "noted")),
+        Mutation.in(
+            "Head_shared",
+            "another source's edit of an added name unnoticed",
+            "(SealPlan|OfferVersions)",
+            edit(MOVES, "editedAt > offer.base()", "false")));
   }
 
   private static List<Mutation> ofDeletions() {

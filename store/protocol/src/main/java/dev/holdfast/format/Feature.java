@@ -195,7 +195,9 @@ public enum Feature {
   WORKING_ABORTS(9),
   /// Cleanup spares the first plan with a value that is still to come, so that the rollback of that
   /// plan can reject the value.
-  CARRIED_VALUES(9);
+  CARRIED_VALUES(9),
+  /// A head is no longer fully applied after another source has edited one of its names.
+  SHARED_EDITS(9);
 
   private final int format;
 

@@ -203,10 +203,27 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
                 new Command.OfferVersions(
                     SourceCommands.offer(store.state(), OTHER_SOURCE, 1, move)));
       }
+      case "OtherEdit" -> otherEdit(store, (String) arguments.getFirst());
       case "ForgetSource" ->
           store.with(new Command.ForgetSource(SourceCommands.SOURCE, Optional.empty()));
       default -> throw new IllegalArgumentException("the store has no action " + action);
     };
+  }
+
+  private static Sender otherEdit(Sender store, String name) {
+    int entry = entries(name).indexOf(store.state().zones().contents(owner(name)));
+    int version =
+        (int)
+            store
+                .state()
+                .sources()
+                .find(OTHER_SOURCE, Numbers.APEX)
+                .orElseThrow()
+                .head()
+                .version()
+                .digest();
+    return SourceCommands.withLivePlan(
+        store, OTHER_SOURCE, version + 1, List.of(edit(name, 3 - entry)));
   }
 
   /// The name is given back, because the module has no marks for such a manual change.

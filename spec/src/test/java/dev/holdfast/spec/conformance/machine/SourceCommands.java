@@ -59,6 +59,10 @@ final class SourceCommands {
   }
 
   static Command open(int version, Checkout checkout) {
+    return open(SOURCE, version, checkout);
+  }
+
+  private static Command open(String source, int version, Checkout checkout) {
     return new Command.OpenPlan(
         Optional.of(
             new PlanOrigin(
@@ -67,7 +71,7 @@ final class SourceCommands {
                 new FilesVersion(version, 1),
                 false,
                 true,
-                Optional.of(new SourceFiles(SOURCE, checkout, false)))));
+                Optional.of(new SourceFiles(source, checkout, false)))));
   }
 
   /// Fills an open plan, and tries to seal it.
@@ -85,17 +89,27 @@ final class SourceCommands {
   }
 
   static Sender withSealedPlan(Sender before, int version, List<Command.Desired> edits) {
-    Sender opened = before.with(open(version));
+    return withSealedPlan(before, SOURCE, version, edits);
+  }
+
+  private static Sender withSealedPlan(
+      Sender before, String source, int version, List<Command.Desired> edits) {
+    Sender opened = before.with(open(source, version, commit(version)));
     return sealing(
         opened,
         opened.state().lastGeneration(),
         edits,
-        offer(before.state(), SOURCE, version, SAME_NAMES));
+        offer(before.state(), source, version, SAME_NAMES));
   }
 
   /// Seals the plan of a version, and makes it live.
   static Sender withLivePlan(Sender before, int version, List<Command.Desired> edits) {
-    Sender sealed = withSealedPlan(before, version, edits);
+    return withLivePlan(before, SOURCE, version, edits);
+  }
+
+  static Sender withLivePlan(
+      Sender before, String source, int version, List<Command.Desired> edits) {
+    Sender sealed = withSealedPlan(before, source, version, edits);
     long generation = sealed.state().lastGeneration();
     return sealed.with(
         new Command.EnactPlan(generation, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.sources;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
@@ -9,6 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Sources;
 import dev.holdfast.zone.NameLookup;
@@ -19,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Finds out whether a head is fully applied: no part of it is unsealed, waits, or was abandoned,
-/// overtaken or undone.
+/// overtaken, undone or overwritten by another source.
 ///
 /// The store does not have the files. So when something interferes with a plan, the store only puts
 /// the head in doubt, and a planner then compares the zone again.
@@ -149,12 +151,15 @@ public final class HeadLiveness {
             .takeWhile(it -> it.getKey().isWithin(apex))
             .flatMap(it -> it.getValue().values().stream())
             .toList();
-    boolean isOfSource =
-        sealed(before, command.enactedPlan()).flatMap(it -> it.origin().sourceFiles()).isPresent();
+    Optional<Plan.Sealed> plan = sealed(before, command.enactedPlan());
+    Optional<String> source =
+        plan.flatMap(it -> it.origin().sourceFiles()).map(SourceFiles::source);
+    boolean isOfSource = source.isPresent();
     if (heads.isEmpty()
         || (isOfSource
             && after.rejections().byName().isEmpty()
-            && heads.stream().allMatch(it -> it.rolledBack().isEmpty()))) {
+            && heads.stream()
+                .allMatch(it -> it.rolledBack().isEmpty() && it.source().equals(source.get())))) {
       return;
     }
     was.get()
@@ -165,9 +170,12 @@ public final class HeadLiveness {
               NameState name = new NameState(owner, is, next);
               for (SourceZone stored : sources.over(name)) {
                 if (stored.names().containsKey(owner)) {
-                  sources =
-                      sources.with(
-                          written(stored, new NameState(owner, was, old), name, isOfSource));
+                  NameState earlier = new NameState(owner, was, old);
+                  SourceZone noted = written(stored, earlier, name, isOfSource);
+                  boolean isOverwritten =
+                      source.filter(it -> !it.equals(stored.source())).isPresent()
+                          && edits(plan.get(), earlier, name);
+                  sources = sources.with(isOverwritten ? noted.markedDirty(change) : noted);
                 } else if (!isOfSource
                     && stored.marks().containsKey(owner)
                     && overtakes(new NameState(owner, was, old), name)) {
@@ -176,6 +184,13 @@ public final class HeadLiveness {
                 }
               }
             });
+  }
+
+  /// A plan also changes the answers of the ALIASes that follow its names, which is no edit.
+  private boolean edits(Plan.Sealed plan, NameState was, NameState is) {
+    return after.has(Feature.SHARED_EDITS)
+        && plan.contents().covers(before.zones().nameIn(is.zone().orElseThrow().name(), is.owner()))
+        && !is.wanted().isSameAs(was.wanted());
   }
 
   private SourceZone written(SourceZone stored, NameState was, NameState is, boolean isOfSource) {

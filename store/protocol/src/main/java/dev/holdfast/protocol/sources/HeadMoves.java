@@ -70,8 +70,9 @@ import java.util.stream.Stream;
 /// 4. The step that moves a head also marks the names that have left the files, and removes the
 ///    marks of names that have returned. Retirement deletes only marked names, so each deletion
 ///    belongs to a version.
-/// 5. If another write has overtaken the plan while it was open, the head is marked dirty. It does
-///    not count as fully applied until a planner has compared the whole zone again.
+/// 5. If another write has overtaken the plan while it was open, or another source has meanwhile
+///    edited a name that the version adds, the head is marked dirty. It does not count as fully
+///    applied until a planner has compared the whole zone again.
 /// 6. A clean commit of the production branch that becomes a head also becomes the last commit of
 ///    the source's [Branch]. [BranchOrder] has the conditions.
 /// 7. The SOA of a zone file is part of its version. [SoaUpdates] gives the head's SOA to the zone.
@@ -428,7 +429,22 @@ public final class HeadMoves {
       // A write has overtaken the plan while it was open.
       return next.markedDirty(change);
     }
+    if (state.has(Feature.SHARED_EDITS)
+        && state.sources().byName().size() > 1
+        && move.added().stream().map(lookup::at).anyMatch(this::isEditedByOtherSource)) {
+      next = next.markedDirty(change);
+    }
     return planned.isEmpty() ? next : next.stopped(change.at());
+  }
+
+  /// Whether the name was edited after the planner had compared it, while another source had it.
+  /// [HeadLiveness] could not tell that this head would be affected.
+  private boolean isEditedByOtherSource(NameState name) {
+    long editedAt = name.endpoint().map(it -> it.lastEdit().change().revision()).orElse(0L);
+    return editedAt > offer.base()
+        && state.sources().over(name).stream()
+            .filter(it -> !it.source().equals(offer.source()))
+            .anyMatch(it -> it.names().getOrDefault(name.owner().plain(), editedAt) < editedAt);
   }
 
   /// A name that is in any files loses its mark, whichever source has set it.
