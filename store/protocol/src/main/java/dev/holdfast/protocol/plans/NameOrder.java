@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 ///
 /// No two names may wait for each other. Rule 1 only points upwards. Rule 2 only follows refusals
 /// that no other name of the subtree could end, so it ignores the stages of a rollout.
-final class NameOrder {
+public final class NameOrder {
 
   private final State state;
   private final Plan.Sealed plan;
@@ -131,7 +131,7 @@ final class NameOrder {
 
   /// The top of the subtree that begins to exist with `name`, which RFC 5155 calls the next closer
   /// name; empty if no wildcard answers for `name`.
-  private static Optional<DomainName> subtreeOf(NameState name) {
+  public static Optional<DomainName> subtreeOf(NameState name) {
     Zone zone = name.zone().orElseThrow();
     for (int labels = zone.name().labelCount() + 1; labels <= name.owner().labelCount(); labels++) {
       DomainName top = name.owner().ancestor(labels);

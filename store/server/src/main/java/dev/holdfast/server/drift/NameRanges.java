@@ -85,6 +85,15 @@ public final class NameRanges {
     return byStart.values().stream().map(it -> it.plans().get(generation)).filter(Objects::nonNull);
   }
 
+  /// The names at or below `top` that wait for a plan and for no newer one, in their order.
+  Stream<DomainName> ownNamesWithin(long generation, DomainName top) {
+    return within(top).stream()
+        .map(it -> it.plans().get(generation))
+        .filter(Objects::nonNull)
+        .flatMap(it -> NameRange.from(top, it.own(), name -> name).stream())
+        .takeWhile(it -> it.isWithin(top));
+  }
+
   /// The names in `scopes` that have rejected values, by plan, the newest first.
   public Map<Long, Rejected> rejected(List<Scope> scopes) {
     Map<Long, Rejected> found = new TreeMap<>(Comparator.reverseOrder());

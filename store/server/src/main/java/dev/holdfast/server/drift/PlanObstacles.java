@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.NameOrder;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
@@ -13,7 +14,9 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
+import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +38,7 @@ import java.util.function.Predicate;
 /// |---|---|
 /// | the name, its plans, freezes and rejections, or the settings of its zone | the range becomes stale |
 /// | overrides, verdicts, drains, or linked names | by [Versions] |
+/// | the plans, freezes or records of an awaited parent, or of another name in the [Slice] | the range of that name is replaced |
 /// | a removal leaves the window of `velocity` | the dry run has an end |
 /// | a limit of the whole zone, such as a budget or a stage | one refused name of each zone and rule is tried in every call |
 public final class PlanObstacles {
@@ -54,6 +58,43 @@ public final class PlanObstacles {
   /// because its verdict also depends on keys.
   private record Obstacle(String rule, DomainName place, boolean isZone) {}
 
+  /// The names of one dry run: those that were asked for, and the other waiting names of their new
+  /// subtrees.
+  ///
+  /// Suppose that a wildcard answers for `a.shop` and `b.shop`, and a plan adds both. While
+  /// `b.shop` is frozen or refused, an enactment refuses `a.shop` too. A dry run without `b.shop`
+  /// would find `a.shop` due, so the result would depend on where a range ends.
+  ///
+  /// @param subtrees the tops of the subtrees that the slice has completely
+  private record Slice(List<DomainName> names, List<DomainName> subtrees) {
+
+    static Slice around(List<DomainName> asked, NameRanges ranges, Plan.Sealed plan) {
+      NameLookup lookup = new NameLookup(ranges.state().zones());
+      Set<DomainName> tops = new TreeSet<>();
+      for (DomainName owner : asked) {
+        NameState name = lookup.at(owner);
+        if (name.wanted().isEmpty() && !name.owner().isOuterSide()) {
+          NameOrder.subtreeOf(name).ifPresent(tops::add);
+        }
+      }
+      if (tops.isEmpty()) {
+        return new Slice(asked, List.of());
+      }
+      Set<DomainName> names = new TreeSet<>(asked);
+      List<DomainName> subtrees = new ArrayList<>();
+      for (DomainName top : tops) {
+        List<DomainName> waiting =
+            ranges.ownNamesWithin(plan.generation(), top).limit(Limits.NAMES_PER_CALL + 1).toList();
+        // An enactor has to split a larger subtree too.
+        if (waiting.size() <= Limits.NAMES_PER_CALL) {
+          names.addAll(waiting);
+          subtrees.add(top);
+        }
+      }
+      return new Slice(List.copyOf(names), subtrees);
+    }
+  }
+
   /// @param newerPlans those to which the plan leaves some of its names
   /// @param waitingForBackends some of the names that wait for health checks, or for other new
   ///   names
@@ -71,6 +112,11 @@ public final class PlanObstacles {
     private final Instant at;
     private final Map<Obstacle, DomainName> witnesses = new HashMap<>();
     private final List<DomainName> waitingForBackends = new ArrayList<>();
+
+    /// The ranges of the names on which the verdicts depend, by their starts. A strong reference
+    /// would keep a chain of replaced ranges and their dry runs on the heap.
+    private final Map<DomainName, WeakReference<NameRange>> readRanges = new HashMap<>();
+
     private Instant until = Instant.MAX;
     private boolean hasDueName;
     private boolean readsFacts;
@@ -80,22 +126,48 @@ public final class PlanObstacles {
     /// lack a target that the plan brings.
     private boolean refusesWholePlan;
 
-    private Trial(NameRanges ranges, Plan.Sealed plan, List<DomainName> names) {
+    private Trial(NameRanges ranges, Plan.Sealed plan, List<DomainName> names, Slice slice) {
       State state = ranges.state();
       this.versions = ranges.versions();
       this.at = state.clock();
-      PlanPreview preview = PlanPreview.ofEachName(state, plan, names, at);
-      for (DomainName owner : names) {
+      PlanPreview preview = PlanPreview.ofEachName(state, plan, slice.names(), at);
+      Set<DomainName> ofRange = Set.copyOf(names);
+      slice.subtrees().forEach(top -> ranges.within(top).forEach(this::dependOn));
+      for (DomainName owner : slice.names()) {
         List<Refusal> refusals = preview.at(owner).refusals();
         if (refusals.isEmpty()) {
-          hasDueName = true;
+          hasDueName |= ofRange.contains(owner);
         } else {
-          add(state, plan, owner, refusals);
+          Refusal refusal = add(state, plan, owner, refusals);
+          if (refusal instanceof Refusal.WaitsForParent waits) {
+            dependOn(ranges.of(waits.parent()));
+          }
+          if (ofRange.contains(owner) && needsPolling(refusal, preview)) {
+            waitingForBackends.add(owner);
+          }
         }
       }
     }
 
-    private void add(State state, Plan.Sealed plan, DomainName owner, List<Refusal> refusals) {
+    private void dependOn(NameRange range) {
+      readRanges.computeIfAbsent(range.start(), _ -> new WeakReference<>(range));
+    }
+
+    /// Whether an enactor has to poll the refused name, because no event ends its wait. It previews
+    /// only the polled names. So a name that waits for a frozen sibling would seem due at each
+    /// poll.
+    private static boolean needsPolling(Refusal refusal, PlanPreview preview) {
+      return refusal instanceof Refusal.WouldHideWildcard hides
+          ? preview.at(hides.held()).refusals().stream().anyMatch(Trial::isForBackends)
+          : refusal instanceof Refusal.WaitsForParent || isForBackends(refusal);
+    }
+
+    private static boolean isForBackends(Refusal refusal) {
+      return refusal instanceof Refusal.Unchecked || refusal instanceof Refusal.DeadAnswer;
+    }
+
+    /// Notes what could end the refusals of a name, and returns the one that stands for them all.
+    private Refusal add(State state, Plan.Sealed plan, DomainName owner, List<Refusal> refusals) {
       NameState name = state.zones().at(owner);
       DomainName apex = name.zone().orElseThrow().name();
       Definition planned = plan.contents().intent(owner).definition();
@@ -105,11 +177,6 @@ public final class PlanObstacles {
       boolean isAtCut = owner.isOuterSide() || owner.equals(apex);
       witnesses.putIfAbsent(new Obstacle(refusal.rule(), isAtCut ? owner : apex, !isAtCut), owner);
       boolean waitsForName = refusal.rule().equals(Rule.NAME_ORDER);
-      if (waitsForName
-          || refusal instanceof Refusal.Unchecked
-          || refusal instanceof Refusal.DeadAnswer) {
-        waitingForBackends.add(owner);
-      }
       boolean isLinked =
           isAtCut
               || waitsForName
@@ -128,6 +195,7 @@ public final class PlanObstacles {
         refusals.forEach(
             it -> it.endpoint().map(state.zones()::at).ifPresent(this::endWithRemovals));
       }
+      return refusal;
     }
 
     private void endWithRemovals(NameState name) {
@@ -147,7 +215,9 @@ public final class PlanObstacles {
       return versions.overrides() == now.overrides()
           && (!readsFacts || versions.facts() == now.facts())
           && (!readsLinks || versions.links() == now.links())
-          && ranges.state().clock().isBefore(until);
+          && ranges.state().clock().isBefore(until)
+          && readRanges.entrySet().stream()
+              .allMatch(it -> it.getValue().refersTo(ranges.of(it.getKey())));
     }
   }
 
@@ -190,7 +260,7 @@ public final class PlanObstacles {
     };
   }
 
-  /// Searches for a name that would go live by itself.
+  /// Searches for a name that would go live although other names are refused.
   private Finding ofSingleNames(DomainName from) {
     // The end of a refusal is noticed, but not its beginning. So a due name is always tried again.
     return search(
@@ -250,9 +320,10 @@ public final class PlanObstacles {
 
   private boolean lasts(Obstacle obstacle, DomainName witness) {
     if (!confirmed.contains(obstacle)) {
-      index.count(1);
+      List<DomainName> names = Slice.around(List.of(witness), ranges, plan).names();
+      index.count(names.size());
       PlanPreview preview =
-          PlanPreview.ofEachName(ranges.state(), plan, List.of(witness), ranges.state().clock());
+          PlanPreview.ofEachName(ranges.state(), plan, names, ranges.state().clock());
       if (preview.at(witness).refusals().stream()
           .anyMatch(it -> it.rule().equals(obstacle.rule()))) {
         confirmed.add(obstacle);
@@ -262,10 +333,11 @@ public final class PlanObstacles {
   }
 
   private Trial tryOut(NameRange.OfPlan part) {
-    Trial trial = new Trial(ranges, plan, part.unheld());
+    Slice slice = Slice.around(part.unheld(), ranges, plan);
+    Trial trial = new Trial(ranges, plan, part.unheld(), slice);
     part.trial().set(Optional.of(trial));
-    triedNames += part.unheld().size();
-    index.count(part.unheld().size());
+    triedNames += slice.names().size();
+    index.count(slice.names().size());
     return trial;
   }
 
