@@ -278,11 +278,41 @@ public final class PlanObstacles {
                 || kept(it).filter(trial -> trial.refusesWholePlan).isPresent())) {
       return finding(PlanProgress.PLAN_PROGRESS_BLOCKED);
     }
-    return search(
-        from,
-        part -> tryOut(part).refusesWholePlan,
+    Finding found =
+        search(
+            from,
+            part -> tryOut(part).refusesWholePlan,
+            PlanProgress.PLAN_PROGRESS_BLOCKED,
+            PlanProgress.PLAN_PROGRESS_DUE);
+    return found.progress() == PlanProgress.PLAN_PROGRESS_DUE ? tryTogether(found) : found;
+  }
+
+  /// Tries the names of all ranges in one enactment, because each range may fit a stage or a budget
+  /// that their sum exceeds. A plan that is too large for one call stays due, and the enactor's own
+  /// preview decides.
+  private Finding tryTogether(Finding due) {
+    if (parts.stream().mapToInt(it -> it.own().size()).sum() > NAMES_PER_PAGE) {
+      return due;
+    }
+    List<DomainName> names = parts.stream().flatMap(it -> it.own().stream()).toList();
+    index.count(names.size());
+    Command.EnactPlan command =
+        new Command.EnactPlan(
+            plan.generation(), new Command.Scope.Named(names), Command.Mode.ATOMIC, List.of());
+    PlanPreview preview = PlanPreview.of(ranges.state(), command, ranges.state().clock());
+    if (preview.refusedCount() == 0 && preview.refusalsOfWholeChange().isEmpty()) {
+      return due;
+    }
+    return new Finding(
         PlanProgress.PLAN_PROGRESS_BLOCKED,
-        PlanProgress.PLAN_PROGRESS_DUE);
+        due.newerPlans(),
+        names.stream()
+            .filter(owner ->
+                preview.at(owner).refusals().stream()
+                    .anyMatch(it -> Trial.needsPolling(it, preview)))
+            .limit(Limits.NAMES_PER_CALL)
+            .toList(),
+        Optional.empty());
   }
 
   private Finding search(

@@ -191,15 +191,15 @@ final class IndexComparison {
             preview.refusedCount() < own.size()
                 ? PlanProgress.PLAN_PROGRESS_DUE
                 : PlanProgress.PLAN_PROGRESS_BLOCKED);
-    if (progress(index, state, now, plan, Command.Mode.ATOMIC)
-        == PlanProgress.PLAN_PROGRESS_BLOCKED) {
-      var command =
-          new Command.EnactPlan(
-              plan.generation(), new Command.Scope.Named(own), Command.Mode.ATOMIC, List.of());
-      assertThat(PlanPreview.of(state, command, now).after().zones() == state.zones())
-          .as("the whole plan %d is refused at %s", plan.generation(), own)
-          .isTrue();
-    }
+    var command =
+        new Command.EnactPlan(
+            plan.generation(), new Command.Scope.Named(own), Command.Mode.ATOMIC, List.of());
+    assertThat(progress(index, state, now, plan, Command.Mode.ATOMIC))
+        .as("the whole plan %d at %s", plan.generation(), own)
+        .isEqualTo(
+            PlanPreview.of(state, command, now).after().zones() == state.zones()
+                ? PlanProgress.PLAN_PROGRESS_BLOCKED
+                : PlanProgress.PLAN_PROGRESS_DUE);
   }
 
   static PlanProgress progress(

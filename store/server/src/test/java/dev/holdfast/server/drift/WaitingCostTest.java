@@ -119,12 +119,12 @@ class WaitingCostTest {
   }
 
   private PlanProgress progress() {
+    return progress(Command.Mode.INDEPENDENT);
+  }
+
+  private PlanProgress progress(Command.Mode mode) {
     return IndexComparison.progress(
-        index,
-        store.state,
-        store.now,
-        store.state.plans().sealedNewestFirst().getFirst(),
-        Command.Mode.INDEPENDENT);
+        index, store.state, store.now, store.state.plans().sealedNewestFirst().getFirst(), mode);
   }
 
   /// Returns how many names three rounds of heartbeats, unrelated writes and readers make the index
@@ -159,6 +159,15 @@ class WaitingCostTest {
     assertThat(costOfIdling(PlanProgress.PLAN_PROGRESS_BLOCKED)).isLessThanOrEqualTo(3);
     end(obstacle);
     assertThat(progress()).isEqualTo(PlanProgress.PLAN_PROGRESS_DUE);
+  }
+
+  @Test
+  void anAtomicEnactmentIsBlockedByAStageThatEachOfItsRangesWouldFit() {
+    store.stage(TestStore.ZONE);
+    seal(TestStore.addresses(1));
+    assertThat(progress(Command.Mode.ATOMIC)).isEqualTo(PlanProgress.PLAN_PROGRESS_BLOCKED);
+    store.apply(new Command.SetRollOutPolicy(TestStore.ZONE, Optional.empty()));
+    assertThat(progress(Command.Mode.ATOMIC)).isEqualTo(PlanProgress.PLAN_PROGRESS_DUE);
   }
 
   @Test
