@@ -71,7 +71,7 @@ final class SourceBugs {
             edit(ZONE, "if (!knowsAllChanges) {", "if (agreed.isEmpty()) {")),
         ScriptedBugs.of(
             "theFirstOfTwoSourcesDecidesTheirName",
-            "fully applied",
+            "progress",
             edit(
                 PROTOCOL + "source/Sources.java",
                 ".map(SourceZone::source)",
