@@ -21,7 +21,8 @@ ASSUME Without \subseteq
       "revert takes back", "reverted is recent", "reverted is unchanged",
       "wildcard is older", "wildcard stays",
       "gate keeps working", "gate checks wildcard",
-      "carried is spared", "only first is spared", "sparing ends" }
+      "carried is spared", "only first is spared", "sparing ends",
+      "carried name is deleted", "first sets are edits", "added go singly" }
 
 \* The rollback of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -147,4 +148,13 @@ OnlyFirstIsSpared == "only first is spared" \notin Without
 
 \* It spares that plan for a week.
 SparingEnds == "sparing ends" \notin Without
+
+\* A rollback deletes a name that a later plan has created for its plan.
+CarriedNameIsDeleted == "carried name is deleted" \notin Without
+
+\* It deletes the first record sets of a name even if others have been added.
+FirstSetsAreEdits == "first sets are edits" \notin Without
+
+\* A new name that has to stay does not keep the other new names.
+AddedGoSingly == "added go singly" \notin Without
 =============================================================================

@@ -125,6 +125,7 @@ class ChecksTest {
             "Reverts",
             "GateAborts",
             "CarriedValues",
+            "AddedNames",
             "Wanted",
             "Verdicts",
             "Policies",

@@ -72,7 +72,7 @@ final class ScriptedBugs {
             "containment",
             edit(
                 PROTOCOL + "protocol/plans/PlanChanges.java",
-                "|| isAsAddedBelowWildcard(name, edits.firstGeneration())",
+                "|| new AddedNames(state, edits).isInForce(name)",
                 "")),
         of(
             "aNewAliasBesideStaticAddressesCountsAsAnEdit",

@@ -88,6 +88,14 @@ final class UndoBugs {
             edit(PLAN_EDITS, "|| isCarried(name, edit)", ""),
             "containment"),
         of(
+            "aNewNameThatALaterPlanHasCarriedIsRolledBack",
+            edit(PLAN_EDITS, "author > plan().generation()", "false"),
+            "containment"),
+        of(
+            "aNewNameThatHasToStayKeepsNoOtherNewName",
+            edit(UNDO + "RollBackTransition.java", "state.has(Feature.ADDED_NAMES)", "false"),
+            "containment"),
+        of(
             "theFilesOfACleanedPlanAreRefusedWhenTheyComeAgain",
             edit(WRITE + "LiveWriter.java", ".or(() -> rejected.refusal(proposal))", ""),
             "undo"),

@@ -74,6 +74,13 @@ class ModuleComparisonTest {
         .contains("OfferVersions", "RunJob", "ReportPlanner");
   }
 
+  /// The store accepts every command of this model.
+  @Test
+  void specAndMachineAgreeOnTheRollBackOfAddedNames() {
+    assertThat(compare("AddedNames", ModuleComparison.ALL_STATES).taken())
+        .containsExactlyInAnyOrder("EnactPlan", "Put", "RollBackPlan");
+  }
+
   @Test
   void specAndMachineRefuseAccessByTheSameRules() {
     ModuleComparison.Result result = compare("Access_commands", ModuleComparison.ALL_STATES);

@@ -197,7 +197,10 @@ public enum Feature {
   /// plan can reject the value.
   CARRIED_VALUES(9),
   /// A head is no longer fully applied after another source has edited one of its names.
-  SHARED_EDITS(9);
+  SHARED_EDITS(9),
+  /// The rollback of a plan undoes the creation of a name for each record set, also if a later plan
+  /// has carried it. A new name that must stay does not keep the other new names.
+  ADDED_NAMES(9);
 
   private final int format;
 

@@ -50,6 +50,9 @@ final class UndoStory {
       rollBackOfAnOutrunRepeat();
       rollBackAfterAGiveBack();
     }
+    if (story.has(Feature.ADDED_NAMES)) {
+      rollBackOfACarriedName();
+    }
   }
 
   private void putsAtAPool() {
@@ -115,6 +118,16 @@ final class UndoStory {
     rollBack(new Command.Selection.LiveFrom(wrong), Optional.empty());
     story.refused(
         FormatStory.enactment(plan(PlanOrigin.Source.OTHER, fixed(given, 9))), Rule.ROLLED_BACK);
+  }
+
+  private void rollBackOfACarriedName() {
+    DomainName added = name("added.apps");
+    enact(plan(PlanOrigin.Source.OTHER, fixed(name("*.apps"), 1)));
+    long wrong = plan(PlanOrigin.Source.OTHER, fixed(added, 9));
+    long later = plan(PlanOrigin.Source.OTHER, fixed(added, 9), fixed(name("other"), 1));
+    enact(later);
+    assertThat(rollBack(new Command.Selection.LiveFrom(wrong), Optional.empty()))
+        .isEqualTo(new Outcome.RolledBack(later + 1, 1, true));
   }
 
   private void enactAt(long plan, DomainName owner) {

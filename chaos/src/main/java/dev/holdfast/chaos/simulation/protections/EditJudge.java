@@ -313,6 +313,14 @@ final class EditJudge {
             .filter(_ -> chronicle.isDeleted(plan.plan()));
   }
 
+  /// The freeze of a name that the plan has created keeps that name, but refuses no rollback of the
+  /// other names.
+  private boolean isFrozenNewName(Slot slot) {
+    return world.isFrozen(slot.owner())
+        && Catalogue.BELOW_WILDCARD.contains(slot.owner())
+        && planned.get(slot).replaced.isEmpty();
+  }
+
   private void judgeRollBack(Act act, Command.RollBack back, long generation) {
     List<Slot> slots = new ArrayList<>();
     planned.forEach((slot, edit) -> {
@@ -338,7 +346,8 @@ final class EditJudge {
     for (Slot slot : slots) {
       if (!planned.get(slot).replaced.equals(slot.in(act.after()))
           && !world.exempts(
-              Situation.UNDO_KEEPS_ADDRESS, wouldLoseAddresses(act, slot.owner(), undone))) {
+              Situation.UNDO_KEEPS_ADDRESS, wouldLoseAddresses(act, slot.owner(), undone))
+          && !world.exempts(Situation.UNDO_FROZEN, isFrozenNewName(slot))) {
         throw Property.CONTAINMENT.broken(
             "a rollback leaves a change of its plan",
             act.outcome(),

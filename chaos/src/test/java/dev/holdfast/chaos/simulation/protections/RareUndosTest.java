@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// script with the bug that it must find.
 @ExtendWith(QuietAgents.class)
 public class RareUndosTest {
-  private static final Stated TEXT = Stated.Fixed.of(60, List.of("\"v1\""));
+  private static final Stated.Fixed TEXT = Stated.Fixed.of(60, List.of("\"v1\""));
 
   private final Script run = new Script(1);
 
@@ -101,6 +101,29 @@ public class RareUndosTest {
     passAllGates();
     rollBack(wrong);
     assertThat(run.waiting()).containsExactly(name("n1"), name("n2"), name("n3"), name("n4"));
+  }
+
+  @Test
+  public void aNewNameThatALaterPlanHasCarriedIsRolledBack() {
+    run.operator.setStages(SHOP);
+    commit("n1 a.w", fixed(3));
+    long wrong = lastPlan();
+    commit("n5", fixed(4));
+    passAllGates();
+    rollBack(wrong);
+    assertThat(run.waiting()).containsExactlyInAnyOrder(name("n1"), name("a.w"));
+  }
+
+  @Test
+  public void aNewNameThatHasToStayKeepsNoOtherNewName() {
+    commit("a.w b.w c.w", fixed(3));
+    long wrong = lastPlan();
+    run.operator.put(name("a.w"), RecordType.TXT, TEXT);
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("b.w")))));
+    rollBack(wrong);
+    assertThat(run.addresses("a.w")).hasSize(3);
+    assertThat(run.addresses("b.w")).hasSize(3);
+    assertThat(run.addresses("c.w")).isEmpty();
   }
 
   @Test

@@ -31,6 +31,7 @@ public final class Counterparts {
       case "PartialReturns" -> new PartialReturnsMachine(constants);
       case "GateAborts" -> new GateAbortsMachine();
       case "CarriedValues" -> new CarriedValuesMachine();
+      case "AddedNames" -> new AddedNamesMachine(constants);
       case "ManualRepeats" -> new ManualRepeatsMachine(constants);
       case "Reverts" -> new RevertsMachine();
       case "Repairs" -> new RepairsMachine();

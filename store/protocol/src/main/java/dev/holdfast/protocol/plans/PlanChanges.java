@@ -74,7 +74,7 @@ public record PlanChanges(
     Endpoint endpoint = name.endpoint().orElseThrow();
     if (edits.standsFor(author(state, endpoint))
         || !edits.inForce(name).isEmpty()
-        || isAsAddedBelowWildcard(name, edits.firstGeneration())) {
+        || new AddedNames(state, edits).isInForce(name)) {
       current.add(name.owner());
     } else if (wasChangedBy(endpoint, edits.plan())
         || endpoint.history().stream()

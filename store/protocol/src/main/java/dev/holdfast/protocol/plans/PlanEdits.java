@@ -248,15 +248,31 @@ public final class PlanEdits {
                 edit.before().fence() < generation
                     || haveSameFiles(later, plan())
                     || wasStillWanted(name, edit, later))
-            .filter(later ->
-                haveSameContents(later, plan())
-                    || whole()
-                        .filter(it ->
-                            it.contents().covers(name.owner())
-                                && it.contents()
-                                    .wanted(name.owner())
-                                    .isSameAt(edit.type(), edit.after().wanted()))
-                        .isPresent())
+            .filter(later -> hasSameValue(later, name, edit.type(), edit.after()))
+            .isPresent();
+  }
+
+  /// Whether the plan, or a later plan for it, has brought this record set of a name's first
+  /// version.
+  boolean hasCreated(NameState name, RecordType type, Live first) {
+    long author = first.change().generation();
+    return standsFor(author)
+        || author > plan().generation()
+            && wasSealed(plan())
+            && state
+                .plans()
+                .find(author)
+                .filter(it -> hasSameValue(it, name, type, first))
+                .isPresent();
+  }
+
+  /// Whether this plan has the value that `later` has written.
+  private boolean hasSameValue(Plan later, NameState name, RecordType type, Live written) {
+    return haveSameContents(later, plan())
+        || whole()
+            .filter(it ->
+                it.contents().covers(name.owner())
+                    && it.contents().wanted(name.owner()).isSameAt(type, written.wanted()))
             .isPresent();
   }
 

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.undo;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.protocol.plans.AddedNames;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.state.Command;
@@ -20,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a rollback restores, name by name. It leaves out the names that would stay as they are.
@@ -54,16 +57,15 @@ public final class EarlierValues {
     }
     long first = plan.get().firstGeneration();
     List<SetEdit> edits = plan.get().inForce(name);
+    AddedNames addedNames = new AddedNames(state, plan.get());
     // Earlier contents that were restated after the plan have a newer fence, as if they had come
     // later.
     if (NewNames.isAdded(name, first)
         && edits.stream().allMatch(it -> it.before().wanted().isEmpty())) {
       added.add(name.owner());
-      if (NewNames.wildcardOver(name, first).isPresent()) {
-        restore(
-            name,
-            edits.isEmpty() ? name.wanted().differing(Wanted.NONE) : types(edits),
-            Wanted.NONE);
+      if (addedNames.isBelowWildcard(name)) {
+        List<RecordType> types = types(edits, addedNames.firstSets(name));
+        restore(name, types.isEmpty() ? name.wanted().differing(Wanted.NONE) : types, Wanted.NONE);
       }
     } else if (edits.isEmpty()) {
       addFromHistory(name);
@@ -73,12 +75,24 @@ public final class EarlierValues {
               .map(SetEdit::before)
               .min(Comparator.comparingLong(Live::generation))
               .orElseThrow();
-      restore(name, types(edits), earlier.wanted());
+      List<RecordType> gone = firstSetsToDelete(addedNames, name, earlier.wanted());
+      restore(name, types(edits, gone), earlier.wanted().taking(gone, Wanted.NONE).orElseThrow());
     }
   }
 
-  private static List<RecordType> types(List<SetEdit> edits) {
-    return edits.stream().map(SetEdit::type).toList();
+  /// The name stays, because the rollback restores other record sets there. So its first record
+  /// sets go only if it keeps an address without them.
+  private static List<RecordType> firstSetsToDelete(
+      AddedNames addedNames, NameState name, Wanted earlier) {
+    List<RecordType> first = addedNames.firstSets(name);
+    boolean keepsAddress =
+        Stream.of(RecordType.A, RecordType.AAAA)
+            .anyMatch(it -> !first.contains(it) && earlier.has(it) && name.wanted().has(it));
+    return !first.isEmpty() && keepsAddress && addedNames.isBelowWildcard(name) ? first : List.of();
+  }
+
+  private static List<RecordType> types(List<SetEdit> edits, List<RecordType> firstSets) {
+    return Stream.concat(edits.stream().map(SetEdit::type), firstSets.stream()).toList();
   }
 
   private void addFromHistory(NameState name) {
@@ -144,6 +158,15 @@ public final class EarlierValues {
   SequencedMap<DomainName, Wanted> withoutAdded() {
     SequencedMap<DomainName, Wanted> rest = new LinkedHashMap<>(byName);
     added.forEach(rest::remove);
+    return rest;
+  }
+
+  /// Leaves out only the added names that have one of these refusals.
+  SequencedMap<DomainName, Wanted> withoutAdded(List<Refusal> refused) {
+    Set<DomainName> owners =
+        refused.stream().flatMap(it -> it.endpoint().stream()).collect(Collectors.toSet());
+    SequencedMap<DomainName, Wanted> rest = new LinkedHashMap<>(byName);
+    added.stream().filter(owners::contains).forEach(rest::remove);
     return rest;
   }
 

@@ -61,6 +61,16 @@ public final class RollBackTransition {
         || earlier.withoutAdded().size() == earlier.all().size()) {
       return whole;
     }
+    // A new name that has to stay must not keep the other new names wrong.
+    SequencedMap<DomainName, Wanted> unrefused = earlier.withoutAdded(whole.outcome().refusals());
+    if (state.has(Feature.ADDED_NAMES)
+        && unrefused.size() < earlier.all().size()
+        && unrefused.size() > earlier.withoutAdded().size()) {
+      Transition most = restore(unrefused);
+      if (!(most.outcome() instanceof Outcome.Refused)) {
+        return most;
+      }
+    }
     // A rollback that a freeze keeps from restoring anything must not report success.
     if (earlier.withoutAdded().isEmpty()
         && whole.outcome().refusals().stream().anyMatch(Refusal.Frozen.class::isInstance)) {

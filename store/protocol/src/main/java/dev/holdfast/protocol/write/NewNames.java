@@ -8,6 +8,7 @@ import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Finds the answers that a name changes by beginning to exist.
 public final class NewNames {
@@ -32,6 +33,11 @@ public final class NewNames {
   }
 
   static Optional<NameState> wildcard(NameState name, long plan) {
+    return wildcard(name, it -> isOlder(it, plan));
+  }
+
+  /// The wildcard that would answer for the name if only the names that pass `exists` existed.
+  public static Optional<NameState> wildcard(NameState name, Predicate<NameState> exists) {
     Zone zone = name.zone().orElseThrow();
     DomainName owner = name.owner();
     for (int labels = owner.labelCount() - 1;
@@ -39,10 +45,10 @@ public final class NewNames {
         labels--) {
       DomainName above = owner.ancestor(labels);
       NameState wildcard = zone.at(above.wildcard());
-      if (isOlder(wildcard, plan)) {
+      if (exists.test(wildcard)) {
         return Optional.of(wildcard);
       }
-      if (isOlder(zone.at(above), plan)) {
+      if (exists.test(zone.at(above))) {
         break;
       }
     }
@@ -50,7 +56,7 @@ public final class NewNames {
   }
 
   /// Whether the name exists, and not only because of `plan`.
-  private static boolean isOlder(NameState name, long plan) {
+  public static boolean isOlder(NameState name, long plan) {
     return !name.wanted().isEmpty()
         && name.endpoint()
             .filter(it ->
