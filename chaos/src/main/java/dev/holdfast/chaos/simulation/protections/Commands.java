@@ -23,6 +23,7 @@ import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -171,6 +172,30 @@ final class Commands {
         .endpoints()
         .keySet()
         .forEach(owner -> send(new Command.Unfreeze(new Command.Held.Endpoints(List.of(owner)))));
+  }
+
+  /// Repairs the backends of each name that `files` would leave with only records that have failed
+  /// closed. `never-empty` refuses such an edit until one of those records answers again.
+  ///
+  /// @return whether a backend was repaired
+  boolean repairClosedRecords(PlanFiles files) {
+    boolean isRepaired = false;
+    for (View.Name name : judges.view().names().values()) {
+      List<RecordType> changed = files.differences(name);
+      if (changed.isEmpty() || name.addresses().isEmpty()) {
+        continue;
+      }
+      Map<RecordType, Stated> entry = files.entries().get(name.owner());
+      List<RecordType> kept = Catalogue.FAMILIES.stream().filter(entry::containsKey).toList();
+      if (kept.stream().allMatch(type -> name.answer(type).isEmpty())) {
+        for (RecordType type : kept) {
+          if (name.pooled().containsKey(type) && entry.get(type) instanceof Stated.Pooled record) {
+            isRepaired |= world.dead().removeAll(record.members());
+          }
+        }
+      }
+    }
+    return isRepaired;
   }
 
   void submit(PlanFiles files, Predicate<DomainName> isIncluded) {

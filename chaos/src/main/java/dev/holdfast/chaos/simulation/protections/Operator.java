@@ -590,6 +590,14 @@ final class Operator {
     allowOneLargeChange();
   }
 
+  boolean repairClosedRecords() {
+    boolean isRepaired = commands.repairClosedRecords(files());
+    if (isRepaired) {
+      eventLog.log("world", () -> "dead: " + world.dead());
+    }
+    return isRepaired;
+  }
+
   boolean advanceRollOuts() {
     return commands.advanceRollOuts();
   }

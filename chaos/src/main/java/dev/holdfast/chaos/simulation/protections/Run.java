@@ -192,6 +192,9 @@ final class Run implements Scenario.Play<Situation> {
       agents.round();
     }
     agents.rest();
+    if (operator.repairClosedRecords()) {
+      deliverNewestFiles(givesBack);
+    }
   }
 
   private void judgeProgress() {

@@ -199,6 +199,25 @@ public class RareFailOversTest {
   }
 
   @Test
+  public void theDeletionOfTheOnlyOpenFamilyWaitsUntilTheClosedOneIsRepaired() {
+    Stated closing = pooled(FAIL_CLOSED, OWN, List.of(site(1, 2)));
+    Stated other = Stated.Fixed.of(60, Catalogue.servers(RecordType.AAAA, 2, 1));
+    Script run = new Script(1);
+    run.write("n1", Map.of(RecordType.A, closing, RecordType.AAAA, other));
+    run.agents.rest();
+    kill(run, site(1, 2));
+    assertThat(run.operator.repairClosedRecords(run.files())).isFalse();
+
+    run.write("n1", closing);
+    run.agents.rest();
+    assertThat(run.waiting()).containsExactly(name("n1"));
+
+    assertThat(run.operator.repairClosedRecords(run.files())).isTrue();
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
   public void anEditWaitsForTheClientsOfARuleThatItRemoves() {
     Script run =
         startWith(
