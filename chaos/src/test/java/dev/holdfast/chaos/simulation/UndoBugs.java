@@ -100,6 +100,10 @@ final class UndoBugs {
             edit(WRITE + "LiveWriter.java", ".or(() -> rejected.refusal(proposal))", ""),
             "undo"),
         of(
+            "poolsCorrectStaticRecordsThatAreOneOfTheirAnswers",
+            edit(PROTOCOL + "endpoint/ManualChanges.java", "version.hasSource() || ", ""),
+            "undo"),
+        of(
             "aValueMayBeCommittedAgainAfterItsRevert",
             edit(REJECTED, "generation > rejection.plan()", "false"),
             "undo"),

@@ -13,8 +13,15 @@ public record FilesVersion(long digest, long since, @Since(Feature.SOURCES) bool
 
   public static final FilesVersion UNKNOWN = new FilesVersion(0, 0);
 
+  /// Some files of a source. The digest is not 0, because a plan that omits its version has that.
+  public static final FilesVersion UNKNOWN_OF_SOURCE = new FilesVersion(-2, 0, true);
+
   public FilesVersion(long digest, long since) {
     this(digest, since, false);
+  }
+
+  public boolean isUnknown() {
+    return equals(UNKNOWN) || equals(UNKNOWN_OF_SOURCE);
   }
 
   /// Whether these are other files that a planner took in later. The digest decides a tie, so that

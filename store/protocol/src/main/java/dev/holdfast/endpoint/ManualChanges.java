@@ -4,6 +4,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,12 +59,8 @@ public enum ManualChanges {
   }
 
   private Optional<Provenance.ByHand> outlasting(Wanted files, Provenance.ByHand edit) {
-    // An earlier release has stored only an answer of the files' pools.
-    List<RecordType> changed =
-        files.differing(edit.wanted()).stream()
-            .filter(type ->
-                !edit.definition().isEmpty() || !files.couldAnswer(type, edit.planned().find(type)))
-            .toList();
+    List<RecordType> changed = new ArrayList<>(files.differing(edit.wanted()));
+    changed.removeAll(mayBeAnswers(edit.wanted(), edit.files(), files));
     if (changed.isEmpty()) {
       return Optional.of(edit);
     }
@@ -71,6 +68,19 @@ public enum ManualChanges {
     return this == BY_NAME || left.isEmpty() || files.isEmpty()
         ? Optional.empty()
         : Optional.of(new Provenance.ByHand(edit.files(), edit.planned(), left, edit.definition()));
+  }
+
+  /// The types at which `planned` may be only an answer of the pools or the ALIAS in `files`,
+  /// because a planner of an earlier release has stated it. A planner with a source states
+  /// definitions, so its static records are static in its files too.
+  ///
+  /// @param version of the files from which `planned` comes
+  public static List<RecordType> mayBeAnswers(Wanted planned, FilesVersion version, Wanted files) {
+    return version.hasSource() || !planned.definition().isEmpty()
+        ? List.of()
+        : files.differing(planned).stream()
+            .filter(type -> files.couldAnswer(type, planned.contents().find(type)))
+            .toList();
   }
 
   /// What the name wants once a planner's plan is live; empty as for [#completed].

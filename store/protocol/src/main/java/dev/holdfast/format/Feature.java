@@ -200,7 +200,10 @@ public enum Feature {
   SHARED_EDITS(9),
   /// The rollback of a plan undoes the creation of a name for each record set, also if a later plan
   /// has carried it. A new name that must stay does not keep the other new names.
-  ADDED_NAMES(9);
+  ADDED_NAMES(9),
+  /// A manual change ends when the files of a source replace static records by pools or an ALIAS,
+  /// even if those could give the same answer.
+  EXACT_MARKS(9);
 
   private final int format;
 

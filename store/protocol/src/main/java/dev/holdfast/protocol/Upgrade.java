@@ -6,6 +6,7 @@ import dev.holdfast.format.Legacy;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.protocol.write.OldManualChanges;
+import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
@@ -32,6 +33,12 @@ final class Upgrade {
     }
     if (next.has(Feature.FAIL_OVER_ROOM) && !state.has(Feature.FAIL_OVER_ROOM)) {
       next = withTrimmedHistories(next);
+    }
+    // A waiting plan may now replace manual changes that it would have left alone.
+    if (next.has(Feature.EXACT_MARKS)
+        && !state.has(Feature.EXACT_MARKS)
+        && state.has(Feature.SOURCES)) {
+      next = PlanEffects.recounted(next);
     }
     return next;
   }

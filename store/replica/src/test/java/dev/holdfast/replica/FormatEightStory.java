@@ -77,6 +77,9 @@ final class FormatEightStory {
     if (story.has(Feature.CARRIED_VALUES)) {
       cleanUpOfACarriedValue();
     }
+    if (story.has(Feature.EXACT_MARKS)) {
+      putAtANameThatNoPlanHasWritten();
+    }
     callerWithoutTheRole();
     submit(
         new Command.RollBack(
@@ -185,6 +188,21 @@ final class FormatEightStory {
         (Outcome.CleanedUp) submit(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty()));
     assertThat(cleanUp.spared())
         .contains(new Outcome.SparedPlan(first.generation(), Outcome.Spared.WANTED));
+  }
+
+  private void putAtANameThatNoPlanHasWritten() {
+    DomainName found = name("found");
+    submit(putAddress(found, 1));
+    submit(new Command.JoinSource("", "finder", files()));
+    submit(
+        new Command.OfferVersions(
+            numbered("finder", 1, new Offer.Move(Extent.PLANNED, List.of(found), List.of()))));
+    submit(putAddress(found, 2));
+  }
+
+  private static Command putAddress(DomainName owner, int address) {
+    return new Command.PutRecordSets(
+        List.of(new Command.Put(owner, FormatStory.addresses(60, address))), List.of(), List.of());
   }
 
   private void forgetting() {

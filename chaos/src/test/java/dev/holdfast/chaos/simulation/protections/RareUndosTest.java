@@ -141,6 +141,15 @@ public class RareUndosTest {
   }
 
   @Test
+  public void poolsCorrectStaticRecordsThatAreOneOfTheirAnswers() {
+    commit("n1", Stated.Fixed.of(30, site(1, 3)));
+    run.rollBackLastPlan();
+    commit("n1", pooled(Stated.Policy.FAIL_OPEN, "127.9.5.1", List.of(site(1, 4))));
+    passAllGates();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
   public void aValueMayBeCommittedAgainAfterItsRevert() {
     commit("n1", fixed(3));
     run.rollBackLastPlan();

@@ -141,7 +141,7 @@ public final class Enactment {
 
   private static void write(
       LiveWriter writer, Plan.Sealed plan, DomainName owner, RecordSets stated, NameState name) {
-    Optional<Edit> edit = Edit.of(plan, owner, stated, name);
+    Optional<Edit> edit = Edit.of(plan, owner, stated, name, writer.format());
     if (edit.isEmpty() && Fence.admits(plan.generation(), name)) {
       writer.refuse(
           new Refusal.CnameNotAlone(

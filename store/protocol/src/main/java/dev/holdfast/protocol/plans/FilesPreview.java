@@ -16,6 +16,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.PlannedChange;
+import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -95,7 +96,7 @@ public record FilesPreview(
                     .merged(
                         desired.contents(),
                         desired.intent().orElse(Intent.NONE),
-                        name.provenance(),
+                        Provenances.forMerge(name.provenance(), state.rules().format()),
                         name.wanted())
                     .filter(name.wanted()::isSameAs)
                     .isEmpty());

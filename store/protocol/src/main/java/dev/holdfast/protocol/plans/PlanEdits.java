@@ -340,11 +340,16 @@ public final class PlanEdits {
             .isPresent();
   }
 
+  private SortedMap<RecordType, Wanted> awaited(Plan.Sealed plan, NameState name) {
+    return awaited(plan, name, state.rules().format());
+  }
+
   /// The types that `plan` would change at the name, each with what the name would want then.
-  public static SortedMap<RecordType, Wanted> awaited(Plan.Sealed plan, NameState name) {
+  public static SortedMap<RecordType, Wanted> awaited(
+      Plan.Sealed plan, NameState name, int format) {
     SortedMap<RecordType, Wanted> values = new TreeMap<>();
     Optional.ofNullable(plan.contents().endpoints().get(name.owner()))
-        .flatMap(stated -> Edit.of(plan, name.owner(), stated, name))
+        .flatMap(stated -> Edit.of(plan, name.owner(), stated, name, format))
         .map(edit ->
             new Wanted(
                 PlanEffects.asWritten(name, edit.wanted().contents()), edit.wanted().definition()))

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.undo;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.Command;
@@ -81,6 +82,13 @@ public final class GiveBackTransition {
     // No files have brought these contents, so the plan that replaces them is no return.
     FilesVersion files = state.sources().have(name) ? FilesVersion.UNKNOWN : edit.files();
     List<RecordType> left = edit.types().stream().filter(type -> !types.contains(type)).toList();
+    // The rest of the mark still has the exact records of the source.
+    if (!left.isEmpty()
+        && files.isUnknown()
+        && edit.files().hasSource()
+        && state.has(Feature.EXACT_MARKS)) {
+      files = FilesVersion.UNKNOWN_OF_SOURCE;
+    }
     Provenance next =
         left.isEmpty()
             ? new Provenance.Planned(files)

@@ -153,7 +153,7 @@ final class Rejecting {
         .forEach(name ->
             rejectUnreached(
                 name,
-                PlanEdits.awaited(waiting, name),
+                PlanEdits.awaited(waiting, name, state.rules().format()),
                 waiting,
                 it -> isRepeat || undone.contains(Value.of(it))));
   }

@@ -1,7 +1,6 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
@@ -115,8 +114,7 @@ enum ChangeKind {
       return plan.isOfDefiningPlanner();
     }
     boolean isGivenBack =
-        !(provenance instanceof Provenance.Unknown)
-            && provenance.files().equals(FilesVersion.UNKNOWN);
+        !(provenance instanceof Provenance.Unknown) && provenance.files().isUnknown();
     return !isGivenBack && provenance.files().digest() != plan.origin().files().digest();
   }
 

@@ -37,8 +37,9 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
   ///
   /// @param owner the name as the plan lists it
   /// @param stated the record sets that the plan has for it
+  /// @param format whose rules apply
   public static Optional<Edit> of(
-      Plan.Sealed plan, DomainName owner, RecordSets stated, NameState name) {
+      Plan.Sealed plan, DomainName owner, RecordSets stated, NameState name, int format) {
     if (!plan.statesDefinitions()) {
       return Optional.of(
           OldPlanners.areInvolved(plan, name)
@@ -50,7 +51,8 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
     ManualChanges handEdits = plan.origin().handEdits();
     Provenance mark =
         plan.origin().followsFiles()
-            ? handEdits.settled(stated, intent, name.provenance(), live)
+            ? handEdits.settled(
+                stated, intent, Provenances.forMerge(name.provenance(), format), live)
             : Provenance.UNKNOWN;
     return handEdits
         .merged(stated, intent, mark, live)

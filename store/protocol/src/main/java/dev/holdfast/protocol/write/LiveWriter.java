@@ -146,6 +146,11 @@ public final class LiveWriter {
     refusals.add(refusal);
   }
 
+  /// The format whose rules apply.
+  public int format() {
+    return state.rules().format();
+  }
+
   /// Whether the command has written `owner` so far.
   public boolean hasWritten(DomainName owner) {
     return draft.has(owner);

@@ -34,12 +34,14 @@ public final class PlanEffects {
   private final Zones before;
   private final Zones after;
   private final Rejections rejections;
+  private final int format;
   private Plans plans;
 
   private PlanEffects(State earlier, State state) {
     this.before = earlier.zones();
     this.rejections = earlier.rejections();
     this.after = state.zones();
+    this.format = state.rules().format();
     this.plans = state.plans();
   }
 
@@ -88,6 +90,13 @@ public final class PlanEffects {
       earlier.zones().byName().differences(state.zones().byName(), effects::cutChanged);
     }
     effects.rejectionsChanged(state.rejections());
+    return effects.plans == state.plans() ? state : state.with(effects.plans);
+  }
+
+  /// `state` with a new count of the names at which its plans wait, after the rules have changed.
+  public static State recounted(State state) {
+    PlanEffects effects = new PlanEffects(state, state);
+    state.zones().all().stream().filter(Zone::countsPlans).forEach(effects::recountAll);
     return effects.plans == state.plans() ? state : state.with(effects.plans);
   }
 
@@ -263,19 +272,18 @@ public final class PlanEffects {
   }
 
   /// 1 if the plan can still go live at the name, and would make a change that counts; else 0.
-  private static int waiting(
-      Plan.Sealed plan, DomainName owner, NameState name, Rejections rejections) {
+  private int waiting(Plan.Sealed plan, DomainName owner, NameState name, Rejections rejections) {
     return Fence.admits(plan.generation(), name) && counts(plan, owner, name, rejections) ? 1 : 0;
   }
 
   /// A rejection can turn a return into an edit. It never lowers the count, or it would cut a
   /// refused plan down to a rest that passes.
-  private static boolean counts(
+  private boolean counts(
       Plan.Sealed plan, DomainName owner, NameState name, Rejections rejections) {
     if (name.wanted().isEmpty() && !plan.statesDefinitions()) {
       return false;
     }
-    return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
+    return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name, format)
         .filter(stated -> {
           Edit allowed = RejectedValues.allowed(rejections, plan, name, stated);
           return isCounted(plan, name, stated)

@@ -26,7 +26,7 @@ public record PlannedChange(
     Proposals proposals = proposals(state, plan);
     return owner -> {
       NameState name = state.zones().at(owner);
-      return of(proposals, name, edit(plan, owner, name));
+      return of(proposals, name, edit(state, plan, owner, name));
     };
   }
 
@@ -36,7 +36,7 @@ public record PlannedChange(
   public static BiPredicate<DomainName, NameState> exists(State state, Plan.Sealed plan) {
     Proposals proposals = proposals(state, plan);
     return (owner, name) -> {
-      Edit edit = edit(plan, owner, name);
+      Edit edit = edit(state, plan, owner, name);
       // The drift must list a name at which only a rejection keeps the plan from a change.
       return !proposals.allowed(name, edit).equals(edit)
           || !edit.wanted().definition().equals(name.definition())
@@ -65,8 +65,9 @@ public record PlannedChange(
         after);
   }
 
-  private static Edit edit(Plan.Sealed plan, DomainName owner, NameState name) {
-    return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
+  private static Edit edit(State state, Plan.Sealed plan, DomainName owner, NameState name) {
+    return Edit.of(
+            plan, owner, plan.contents().endpoints().get(owner), name, state.rules().format())
         .orElseGet(() -> new Edit(plan.contents().wanted(owner)));
   }
 

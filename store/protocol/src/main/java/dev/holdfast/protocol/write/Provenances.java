@@ -2,6 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
@@ -58,6 +59,26 @@ public final class Provenances {
         : OldManualChanges.provenance(state, name);
   }
 
+  /// The provenance with which plan files are merged. Before format 9, the records in any mark may
+  /// be only an answer, as if no source had planned them.
+  public static Provenance forMerge(Provenance stored, int format) {
+    return !Feature.EXACT_MARKS.isIn(format) && stored instanceof Provenance.ByHand edit
+        ? new Provenance.ByHand(
+            FilesVersion.UNKNOWN, edit.planned(), edit.types(), edit.definition())
+        : stored;
+  }
+
+  /// The files that have asked for the name's last planned records. A source may have found the
+  /// name as it wants it, without ever writing it.
+  private FilesVersion lastFiles(NameState name, Provenance provenance) {
+    return state.has(Feature.EXACT_MARKS)
+            && provenance instanceof Provenance.Unknown
+            && name.pools().isEmpty()
+            && state.sources().have(name)
+        ? FilesVersion.UNKNOWN_OF_SOURCE
+        : provenance.files();
+  }
+
   /// The provenance of an endpoint after `writer` has given it these contents.
   Provenance after(NameState before, Wanted contents, Writer writer) {
     Provenance stored = before.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN);
@@ -103,16 +124,19 @@ public final class Provenances {
       types.addAll(edit.types());
     }
     Wanted files = overtaken.map(plan -> plan.contents().wanted(before.owner())).orElse(known);
+    FilesVersion last = lastFiles(before, earlier);
+    if (state.has(Feature.EXACT_MARKS)) {
+      // Under the version of the waiting plan, an answer of its pools would count as static
+      // records.
+      known = known.taking(ManualChanges.mayBeAnswers(known, last, files), files).orElse(known);
+    }
     List<RecordType> rejected =
         state.rejections().against(before.owner(), files).stream().map(Rejection::type).toList();
     Wanted planned = known.taking(rejected, files).orElse(files);
     types.addAll(rejected);
     types.retainAll(planned.differing(contents));
     return Provenance.of(
-        overtaken.map(plan -> plan.origin().files()).orElse(earlier.files()),
-        planned,
-        types,
-        contents);
+        overtaken.map(plan -> plan.origin().files()).orElse(last), planned, types, contents);
   }
 
   private Provenance afterHandEdit(
@@ -124,7 +148,7 @@ public final class Provenances {
     }
     Wanted live = before.wanted();
     Provenance earlier = of(before);
-    FilesVersion files = earlier.files();
+    FilesVersion files = lastFiles(before, earlier);
     Wanted planned = live;
     List<RecordType> types = new ArrayList<>(live.differing(contents));
     if (overtaken.isPresent()) {
@@ -136,7 +160,10 @@ public final class Provenances {
             .get()
             .origin()
             .handEdits()
-            .outlasting(planned.contents(), plan.intent(before.owner()), earlier)
+            .outlasting(
+                planned.contents(),
+                plan.intent(before.owner()),
+                forMerge(earlier, state.rules().format()))
             .ifPresent(edit -> types.addAll(edit.types()));
       }
     } else if (earlier instanceof Provenance.ByHand edit) {

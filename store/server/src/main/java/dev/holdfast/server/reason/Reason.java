@@ -8,6 +8,7 @@ import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
@@ -113,7 +114,8 @@ public sealed interface Reason {
   default Hold holdOn(Plan.Sealed plan, DomainName listedAs, NameState name) {
     return switch (this) {
       case Rejected(var rejections) ->
-          PlanEdits.awaited(plan, new NameState(listedAs, name.zone(), name.endpoint()))
+          PlanEdits.awaited(
+                      plan, new NameState(listedAs, name.zone(), name.endpoint()), Formats.NEWEST)
                   .values()
                   .stream()
                   .anyMatch(value -> rejections.stream().anyMatch(it -> it.isIn(value)))
