@@ -116,7 +116,7 @@ public class RareUndosTest {
 
   @Test
   public void aNewNameThatHasToStayKeepsNoOtherNewName() {
-    commit("a.w b.w c.w", fixed(3));
+    commit("n1 a.w b.w c.w", fixed(3));
     long wrong = lastPlan();
     run.operator.put(name("a.w"), RecordType.TXT, TEXT);
     run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("b.w")))));
