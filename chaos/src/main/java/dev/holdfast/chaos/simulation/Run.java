@@ -24,9 +24,11 @@ import dev.holdfast.chaos.simulation.follower.FollowersAgree;
 import dev.holdfast.chaos.simulation.judge.AsWantedOrListed;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.judge.ReferenceReplica;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Rules;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// One run of one schedule, from an empty store to convergence.
@@ -251,14 +253,20 @@ final class Run {
   }
 
   /// Waits until the judge has had no objection for a while, and no planner has opened a plan.
+  ///
+  /// Enactors clean up only after a new plan. If lost open plans fill a limit, the planners thus
+  /// have to wait until the store abandons those plans as idle.
   private void awaitRest(AsWantedOrListed judge) {
-
     long until = timeline.nowMicros() + CONVERGENCE_MICROS;
+    long untilWithFullLimit = until + TimeUnit.MICROSECONDS.convert(Limits.IDLE_PLAN);
     long restsAt = timeline.nowMicros() + REST_MICROS;
     long judged = -1;
     long plans = judge.plansOpened();
     Optional<String> objection = Optional.empty();
     while (timeline.nowMicros() < restsAt) {
+      if (timeline.nowMicros() > until && judge.cannotOpenPlans(witness.state())) {
+        until = untilWithFullLimit;
+      }
       if (timeline.nowMicros() > until || !timeline.step()) {
         throw new BreachException(
             AsWantedOrListed.PROMISE, objection.orElse("the planners do not converge"));

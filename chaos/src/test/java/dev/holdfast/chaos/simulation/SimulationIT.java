@@ -62,6 +62,12 @@ class SimulationIT {
     simulate(1410, 1);
   }
 
+  /// In this run, a lost open plan fills its planner's limit, and no enactor cleans it up.
+  @Test
+  void aPlannerGoesOnAfterItsLostPlanHasBecomeIdle() throws InterruptedException {
+    simulate(1049, 1);
+  }
+
   /// The first seed and the number of seeds of each batch.
   static List<Arguments> batches() {
     return TestSize.choose(

@@ -9,6 +9,7 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
@@ -255,6 +256,15 @@ public final class AsWantedOrListed implements CommandListener {
     return plansOpened;
   }
 
+  /// Whether open plans fill a limit that a planner needs.
+  public boolean cannotOpenPlans(State state) {
+    List<String> authors = state.plans().open().stream().map(it -> it.opened().author()).toList();
+    return authors.size() >= state.most(Limit.OPEN_PLANS)
+        || takenIn.keySet().stream()
+            .anyMatch(
+                it -> Collections.frequency(authors, it) >= state.most(Limit.OPEN_PLANS_OF_CALLER));
+  }
+
   /// What keeps this state from being an end state; empty if nothing does.
   public Optional<String> objection(State state) {
     for (DomainName owner : names.keySet()) {
@@ -310,7 +320,7 @@ public final class AsWantedOrListed implements CommandListener {
       case CHANGED_BY_HAND -> differsManually(live, next, name);
 
       // In the end all planners have the same valid files, and results for all backends.
-      // The open plans that can fill a limit are cleaned up after a minute.
+      // The open plans that can fill a limit are cleaned up, or abandoned as idle.
       case NOT_PROPOSED, REMOVAL_LIMITED, NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED ->
           false;
     };
