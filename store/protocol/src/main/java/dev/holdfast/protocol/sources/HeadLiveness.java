@@ -151,9 +151,10 @@ public final class HeadLiveness {
             .takeWhile(it -> it.getKey().isWithin(apex))
             .flatMap(it -> it.getValue().values().stream())
             .toList();
-    Optional<Plan.Sealed> plan = sealed(before, command.enactedPlan());
     Optional<String> source =
-        plan.flatMap(it -> it.origin().sourceFiles()).map(SourceFiles::source);
+        sealed(before, command.enactedPlan())
+            .flatMap(it -> it.origin().sourceFiles())
+            .map(SourceFiles::source);
     boolean isOfSource = source.isPresent();
     if (heads.isEmpty()
         || (isOfSource
@@ -174,7 +175,7 @@ public final class HeadLiveness {
                   SourceZone noted = written(stored, earlier, name, isOfSource);
                   boolean isOverwritten =
                       source.filter(it -> !it.equals(stored.source())).isPresent()
-                          && edits(plan.get(), earlier, name);
+                          && edits(earlier, name);
                   sources = sources.with(isOverwritten ? noted.markedDirty(change) : noted);
                 } else if (!isOfSource
                     && stored.marks().containsKey(owner)
@@ -187,10 +188,8 @@ public final class HeadLiveness {
   }
 
   /// A plan also changes the answers of the ALIASes that follow its names, which is no edit.
-  private boolean edits(Plan.Sealed plan, NameState was, NameState is) {
-    return after.has(Feature.SHARED_EDITS)
-        && plan.contents().covers(before.zones().nameIn(is.zone().orElseThrow().name(), is.owner()))
-        && !is.wanted().isSameAs(was.wanted());
+  private boolean edits(NameState was, NameState is) {
+    return after.has(Feature.SHARED_EDITS) && !is.wanted().isSameAs(was.wanted());
   }
 
   private SourceZone written(SourceZone stored, NameState was, NameState is, boolean isOfSource) {
