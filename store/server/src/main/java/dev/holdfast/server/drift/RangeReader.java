@@ -50,13 +50,15 @@ final class RangeReader {
   ///
   /// @param listedAs the name as the plan lists it, which may be one side of a zone cut
   /// @param differs whether the plan has other records or pools there than are live
-  private record Waiting(NameState name, DomainName listedAs, Plan.Sealed plan, boolean differs) {
+  /// @param format whose rules apply
+  private record Waiting(
+      NameState name, DomainName listedAs, Plan.Sealed plan, boolean differs, int format) {
     DomainName owner() {
       return name.owner();
     }
 
     boolean is(Hold hold, Reason by) {
-      return by.holdOn(plan, listedAs, name) == hold;
+      return by.holdOn(plan, listedAs, name, format) == hold;
     }
 
     /// A rejection does not count, because the plan can go live without the rejected value.
@@ -245,7 +247,9 @@ final class RangeReader {
             NameState name = lookup.at(owner);
             if (Fence.admits(plan.generation(), name)) {
               of(plan).waiting().add(owner);
-              waiting.add(new Waiting(name, owner, plan, differs.test(owner, name)));
+              waiting.add(
+                  new Waiting(
+                      name, owner, plan, differs.test(owner, name), state.rules().format()));
             }
           });
     }

@@ -93,10 +93,10 @@ final class HoldNotes {
       List<Rejection> rejected = addRejections(owner, rejections(earlier), rejections(later));
       addMark(was, is, rejected);
       addFreezeAt(is, freezes(earlier), freezes(later));
-      waitingPlan(is, later)
+      waitingPlan(after, is, later)
           .ifPresent(plan -> notes.add(Note.PLAN_WAITS, is.owner(), () -> "plan " + plan));
       // The note on a rejection covers the plan that it stops.
-      waitingPlan(was, earlier)
+      waitingPlan(before, was, earlier)
           .filter(plan -> rejected.stream().noneMatch(it -> it.plan() == plan))
           .ifPresent(plan -> notes.add(Note.PLAN_OVERTAKEN, is.owner(), () -> "plan " + plan));
     }
@@ -122,9 +122,10 @@ final class HoldNotes {
   }
 
   /// A plan that brings a rejected value does not count, because it never goes live by itself.
-  private static Optional<Long> waitingPlan(NameState name, List<Reason> reasons) {
+  private static Optional<Long> waitingPlan(State state, NameState name, List<Reason> reasons) {
     for (Reason reason : reasons) {
-      if (reason instanceof Reason.WaitingPlan waiting && !isRejected(waiting, name, reasons)) {
+      if (reason instanceof Reason.WaitingPlan waiting
+          && !isRejected(state, waiting, name, reasons)) {
         return Optional.of(waiting.plan().generation());
       }
     }
@@ -132,10 +133,11 @@ final class HoldNotes {
   }
 
   private static boolean isRejected(
-      Reason.WaitingPlan waiting, NameState name, List<Reason> reasons) {
+      State state, Reason.WaitingPlan waiting, NameState name, List<Reason> reasons) {
     for (Reason reason : reasons) {
       if (reason instanceof Reason.Rejected) {
-        return reason.holdOn(waiting.plan(), waiting.listedAs(), name) == Reason.Hold.STOPS;
+        return reason.holdOn(waiting.plan(), waiting.listedAs(), name, state.rules().format())
+            == Reason.Hold.STOPS;
       }
     }
     return false;

@@ -8,7 +8,6 @@ import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.sources.OrphanScan;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
@@ -111,11 +110,11 @@ public sealed interface Reason {
   }
 
   /// @param listedAs the name as the plan lists it, which may be one side of a zone cut
-  default Hold holdOn(Plan.Sealed plan, DomainName listedAs, NameState name) {
+  /// @param format whose rules apply
+  default Hold holdOn(Plan.Sealed plan, DomainName listedAs, NameState name, int format) {
     return switch (this) {
       case Rejected(var rejections) ->
-          PlanEdits.awaited(
-                      plan, new NameState(listedAs, name.zone(), name.endpoint()), Formats.NEWEST)
+          PlanEdits.awaited(plan, new NameState(listedAs, name.zone(), name.endpoint()), format)
                   .values()
                   .stream()
                   .anyMatch(value -> rejections.stream().anyMatch(it -> it.isIn(value)))
