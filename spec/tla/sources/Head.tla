@@ -10,8 +10,9 @@
 (* retires them only while the head is fully applied.                      *)
 (*                                                                         *)
 (* The commits form one line here. Versions.tla has forced pushes and      *)
-(* files without an order, Branches.tla has side branches, and             *)
-(* Retirement.tla has the permission to retire names and its budget.       *)
+(* files without an order, Branches.tla has side branches, Retirement.tla  *)
+(* has the permission to retire names and its budget, and Reverts.tla has  *)
+(* the reasons for the conditions under which a new name needs no delay.   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, SourceRules
 
@@ -226,7 +227,9 @@ EnactPlan(k, n) ==
        IN  /\ live' = [live EXCEPT ![n] =
                  IF entry = @.undone THEN [@ EXCEPT !.fence = plan.generation]
                  ELSE [entry |-> entry, fence |-> plan.generation, undone |-> Absent,
-                       before |-> IF entry = @.entry THEN Absent ELSE @.entry]]
+                       before |-> IF entry = @.entry THEN Absent ELSE @.entry,
+                       isNew |-> IF entry = @.entry THEN @.isNew
+                                 ELSE @.entry = Absent /\ "*" \in Named(Zone)]]
            /\ asOf' = [asOf EXCEPT ![n] = plan.commit]
     /\ plans' = Admitted(plans, live')
     /\ UNCHANGED <<repo, work, head, theirs, generation, disturbed>>
@@ -236,22 +239,29 @@ Write(names, entry, undone) ==
     /\ generation' = IF names = {} THEN generation ELSE generation + 1
     /\ live' = [n \in Names |->
           IF n \notin names THEN live[n]
-          ELSE [entry |-> entry, fence |-> generation', undone |-> undone, before |-> Absent]]
+          ELSE [entry |-> entry, fence |-> generation', undone |-> undone, before |-> Absent,
+                isNew |-> FALSE]]
     /\ plans' = Admitted(plans, live')
     /\ UNCHANGED <<repo, theirs, asOf>>
 
 SendsRetire == head.marks # {}
 
-(* The leader starts the delay of the marked names, and deletes those that *)
-(* are due. A stalled planner may have found such a name live and left it  *)
-(* out of its plan, so a deletion moves the head.                          *)
+Orphans == (head.marks \cap Named(Zone)) \ (IF OtherSourceKeeps THEN Shared ELSE {})
+
+(* The new names for which the wildcard can answer again.                  *)
+Reverted == {n \in Orphans : live[n].isNew /\ "*" \in Named(Zone) \ Orphans}
+
+(* The leader starts the delay of the marked names. It deletes those that  *)
+(* are reverted, or else those that are due. A stalled planner may have    *)
+(* found such a name live and left it out of its plan, so a deletion moves *)
+(* the head.                                                               *)
 Retire ==
     /\ SendsRetire /\ IsWhollyLive
-    /\ LET orphans == (head.marks \cap Named(Zone)) \ (IF OtherSourceKeeps THEN Shared ELSE {})
-           gone    == {n \in orphans : /\ MarkWaits => n \in head.due
-                                       /\ HostIsKept => n \notin Targets(Zone)}
+    /\ LET gone == IF Reverted # {} THEN Reverted
+                   ELSE {n \in Orphans : /\ MarkWaits => n \in head.due
+                                         /\ HostIsKept => n \notin Targets(Zone)}
        IN  /\ Write(gone, Absent, Absent)
-           /\ head' = [head EXCEPT !.marks = orphans \ gone, !.due = (@ \cap orphans) \ gone,
+           /\ head' = [head EXCEPT !.marks = Orphans \ gone, !.due = (@ \cap Orphans) \ gone,
                                    !.delayRuns = TRUE]
            /\ work' = IF RetirementMoves /\ gone # {}
                       THEN [p \in Planners |-> AfterMove(work[p])] ELSE work
@@ -259,11 +269,12 @@ Retire ==
 
 SendsTick == head.marks # head.due
 
-(* The delay passes.                                                       *)
+(* The delay passes, and no name is new any longer.                        *)
 Tick ==
     /\ SendsTick /\ head.delayRuns
     /\ head' = [head EXCEPT !.due = head.marks]
-    /\ UNCHANGED <<repo, work, theirs, generation, plans, live, disturbed, asOf>>
+    /\ live' = [n \in Names |-> [live[n] EXCEPT !.isNew = FALSE]]
+    /\ UNCHANGED <<repo, work, theirs, generation, plans, disturbed, asOf>>
 
 -----------------------------------------------------------------------------
 (* Disturbances.                                                           *)
@@ -357,7 +368,8 @@ Init ==
               [entry  |-> repo[1][n],
                fence  |-> 0,
                before |-> Absent,    \* the entry that a rollback would restore
-               undone |-> Absent]]   \* the entry that a rollback has replaced
+               undone |-> Absent,    \* the entry that a rollback has replaced
+               isNew  |-> FALSE]]    \* whether a plan has just created it below the wildcard
     /\ work = [p \in Planners |-> Idle] /\ theirs = [n \in Names |-> "no"]
     /\ generation = 0 /\ plans = {} /\ disturbed = 0 /\ asOf = [n \in Names |-> 1]
 
@@ -417,15 +429,17 @@ Deleted == Named(Zone) \ Named(Zone')
 (* not.                                                                    *)
 Retired == IF disturbed' = disturbed THEN Deleted ELSE {}
 
-(* No live record may lose its target by a retirement.                     *)
-TargetsStay == [][Retired \cap Targets(Zone') = {}]_vars
+(* No live record may lose its target by a retirement. The wildcard        *)
+(* answers for a reverted name.                                            *)
+TargetsStay == [][Retired \cap Targets(Zone') \subseteq Reverted]_vars
 
 (* No name may be deleted while it is in the head of any source.           *)
 NamesOfFilesStay == [][Deleted \cap (Named(repo[head.commit]) \cup Shared) = {}]_vars
 
-(* A name may be retired only after the delay, and only while all of the   *)
-(* commit that lacks it is live.                                           *)
-RetiredAfterItsCommit == [][Retired # {} => Retired \subseteq head.due /\ IsHeadInZone]_vars
+(* A name may be retired only while all of the commit that lacks it is     *)
+(* live. Unless it is reverted, its delay must have passed too.            *)
+RetiredAfterItsCommit ==
+    [][Retired # {} => Retired \subseteq head.due \cup Reverted /\ IsHeadInZone]_vars
 
 (* No plan may change a name that another source got first, because the    *)
 (* two sources would undo each other's plans for ever.                     *)

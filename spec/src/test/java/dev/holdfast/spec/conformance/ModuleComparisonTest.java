@@ -33,6 +33,7 @@ class ModuleComparisonTest {
     "Head_mail,           PlanAtOnce Retire",
     "Head_teams,          PlanAtOnce Delete",
     "Head_shared,         PlanAtOnce OfferVersions",
+    "Head_reverts,        PlanAtOnce Retire",
     "Versions_unordered,  OfferVersions",
     "Returns,             GiveBack",
     "FileSoas,            OfferVersions SealPlan EnactPlan",

@@ -137,6 +137,14 @@ final class SourceMutations {
             "GiveBack",
             edit(LIVENESS, "released.markedDirty(change)", "released")),
         Mutation.in(
+            "Head_reverts",
+            "a reverted name that waits for the delay",
+            "Retire",
+            edit(
+                "protocol/sources/RevertedNames.java",
+                "state.has(Feature.REVERTED_NAMES)",
+                "false")),
+        Mutation.in(
             "Head_shared",
             "another source's edit unnoticed",
             "OtherEdit",
