@@ -429,9 +429,8 @@ Deleted == Named(Zone) \ Named(Zone')
 (* not.                                                                    *)
 Retired == IF disturbed' = disturbed THEN Deleted ELSE {}
 
-(* No live record may lose its target by a retirement. The wildcard        *)
-(* answers for a reverted name.                                            *)
-TargetsStay == [][Retired \cap Targets(Zone') \subseteq Reverted]_vars
+(* No live record may lose its target by a retirement.                     *)
+TargetsStay == [][Retired \cap Targets(Zone') = {}]_vars
 
 (* No name may be deleted while it is in the head of any source.           *)
 NamesOfFilesStay == [][Deleted \cap (Named(repo[head.commit]) \cup Shared) = {}]_vars
