@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -295,14 +296,18 @@ class MembershipTest {
     Members leader = leading();
     var removal = new MembershipChange.Remove(cluster.followers().getFirst());
 
+    CompletableFuture<Configuration> first;
     // The remaining follower takes no message while this thread holds its monitor.
     synchronized (cluster.node(cluster.followers().getLast()).division()) {
-      leader.change(removal, Optional.empty());
+      first = leader.change(removal, Optional.empty());
       assertThat(leader.configuration().removed()).containsExactly(removal.id());
 
       assertThat(leader.change(removal, Optional.empty())).failsWithin(TestTimeouts.ELECTION_MAX);
     }
 
+    // The leader may be stepping down after that silence. A call that joined the first one would
+    // then share its unknown outcome.
+    await().atMost(TestTimeouts.WAIT).until(first::isDone);
     assertThat(cluster.change(removal).voters()).hasSize(2);
   }
 
