@@ -21,7 +21,8 @@ final class SnapshotSchedule {
 
   /// Under load, a snapshot that takes more CPU time than this is not due by the number of
   /// requests. Small writes reach that number long before [#APPLYING], and snapshots would take a
-  /// third as much CPU time as the writes themselves.
+  /// third as much CPU time as the writes themselves. A number below the default always counts,
+  /// because the operator has asked for more snapshots.
   static final Duration COSTLY = Duration.ofMillis(300);
 
   private static final int PARTS_AT_REST = 4;
@@ -59,7 +60,9 @@ final class SnapshotSchedule {
   /// @param lastTook the CPU time of writing the last snapshot
   synchronized boolean take(Duration lastTook) {
     long applying = Math.max(APPLYING.toNanos(), SNAPSHOTS_PER_APPLYING * lastTook.toNanos());
-    boolean countsRequests = atRest || lastTook.compareTo(COSTLY) <= 0;
+    boolean lowered =
+        retention.snapshotChanges() < ReplicaConfig.Retention.DEFAULT.snapshotChanges();
+    boolean countsRequests = lowered || atRest || lastTook.compareTo(COSTLY) <= 0;
     boolean due =
         (countsRequests && requests >= enough(retention.snapshotChanges()))
             || bytes >= enough(retention.snapshotBytes())

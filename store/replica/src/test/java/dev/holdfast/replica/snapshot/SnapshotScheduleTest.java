@@ -91,6 +91,18 @@ class SnapshotScheduleTest {
     assertThat(due.take(costly)).isTrue();
   }
 
+  @Test
+  void aNumberOfRequestsBelowTheDefaultCountsAlsoForACostlySnapshot() {
+    Duration costly = SnapshotSchedule.COSTLY.plusNanos(1);
+    var lowered = new ReplicaConfig.Retention(200, Long.MAX_VALUE, 3, 0, 1 << 20, 0);
+    SnapshotSchedule due = new SnapshotSchedule(lowered, 0, 3);
+
+    due.applied(199, 100, 1);
+    assertThat(due.take(costly)).isFalse();
+    due.applied(1, 100, 1);
+    assertThat(due.take(costly)).isTrue();
+  }
+
   private static SnapshotSchedule afterManyRequests() {
     SnapshotSchedule due = after(0, Duration.ZERO);
     due.applied((int) ReplicaConfig.Retention.DEFAULT.snapshotChanges(), 100, 1);

@@ -149,7 +149,8 @@ final class Keys {
           "100000",
           "The node writes a snapshot after this many changes, or after a quarter of them"
               + " while it is idle. Under load, a large store goes by the CPU time of its changes"
-              + " instead. At a restart, the node applies all changes after the last snapshot again.");
+              + " instead, unless this setting is below its default. At a restart, the node applies"
+              + " all changes after the last snapshot again.");
   static final Key<Long> LOG_KEPT =
       key(
           "replication.log_kept",
