@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
@@ -20,7 +22,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A repeat gets the outcome of its first attempt, and the log does no work that nobody waits for.
 class RepeatsTest {
@@ -45,6 +51,29 @@ class RepeatsTest {
     assertThat(first.future().join().index()).isEqualTo(7);
     assertThat(repeat.join()).isEqualTo(new Committed(0, 0, REPEATED, Duration.ZERO));
     assertThat(repeats.outcomeOf(REQUEST, TestTimeouts.WAIT)).as("nothing is kept").isEmpty();
+  }
+
+  static Stream<Named<State>> statesThatRefuseTheId() {
+    Request other = Story.keyed("one", Story.put(Story.endpoint(1), 1));
+    State used = Protocol.apply(State.EMPTY, other, Instant.EPOCH).state();
+    Instant later = Instant.EPOCH.plus(Limits.REQUEST_MEMORY.multipliedBy(2));
+    State forgotten =
+        Protocol.apply(used, Story.keyed("two", Story.put(Story.endpoint(2), 2)), later).state();
+    return Stream.of(Named.of("used by another request", used), Named.of("forgotten", forgotten));
+  }
+
+  @ParameterizedTest
+  @MethodSource("statesThatRefuseTheId")
+  void aRepeatOfARefusedIdGetsTheReplyOfTheStateMachine(State before) {
+    Step refused = Protocol.apply(before, REQUEST, Instant.EPOCH);
+    PendingRequest first = submit(TestTimeouts.WAIT);
+    CompletableFuture<Committed> repeat = repeat();
+
+    first.done(new EntryOutcomes(7, List.of(refused.reply()), Duration.ZERO), 0);
+
+    assertThat(refused.reply().outcome()).isInstanceOf(Outcome.Refused.class);
+    assertThat(repeat.join().reply())
+        .isEqualTo(Protocol.apply(refused.state(), REQUEST, Instant.EPOCH).reply());
   }
 
   @Test
