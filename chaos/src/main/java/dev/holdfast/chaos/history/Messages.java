@@ -148,6 +148,11 @@ final class Messages {
         total);
   }
 
+  static boolean isHistoryGone(Status status, Metadata trailers) {
+    return !status.isOk()
+        && Failure.of(status.asRuntimeException(trailers)) instanceof Failure.HistoryGone;
+  }
+
   static String why(Status status, Metadata trailers) {
     return status.isOk()
         ? "the stream ended without an answer"

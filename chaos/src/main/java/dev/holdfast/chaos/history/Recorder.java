@@ -126,6 +126,10 @@ public final class Recorder implements ClientInterceptor {
                 status.isOk() && response.orElse(null) instanceof GetRecordSetsResponse body
                     ? Messages.view(read, body)
                     : new Read.Nothing(Messages.why(status, trailers))));
+      } else if (asked instanceof WatchRecordSetsRequest) {
+        if (Messages.isHistoryGone(status, trailers)) {
+          history.add(new WatchExpired(session, stream, span.returned()));
+        }
       } else if (Messages.isChange(asked)) {
         history.add(
             new Change(

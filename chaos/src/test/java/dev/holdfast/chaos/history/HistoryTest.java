@@ -40,6 +40,7 @@ class HistoryTest {
           read(new Read.View("a", 12, 5, List.of(ENDPOINT))),
           read(new Read.Nothing("no majority")),
           new StagedChunk("planner", 7, 0, List.of(ENDPOINT)),
+          new WatchExpired("watcher", 1, Duration.ofSeconds(2)),
           new WatchOpened("watcher", 1, Duration.ofSeconds(1), -1, true, "example.", "", false),
           new WatchMessage(
               "watcher", 1, Duration.ofSeconds(2), 12, false, true, false, List.of(ENDPOINT)),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.history.Endpoint;
 import dev.holdfast.chaos.history.Entry;
+import dev.holdfast.chaos.history.WatchExpired;
 import dev.holdfast.chaos.history.WatchMessage;
 import dev.holdfast.chaos.history.WatchOpened;
 import dev.holdfast.chaos.judge.watch.WatchedStream;
@@ -152,6 +153,17 @@ class WatchJudgeTest {
     assertThat(found(opened(1, 1), message(1, 2, FIRST), opened(2, 3), message(2, 4, THIRD)))
         .containsExactly(WatchedStream.RESUMABLE);
     assertThat(found(opened(1, 1), message(1, 2, FIRST), opened(2, -1), message(2, 4)))
+        .containsExactly(WatchedStream.RESUMABLE);
+  }
+
+  @Test
+  void acceptsANewWatchOnlyAfterTheErrorThatChangesAreGone() {
+    WatchExpired gone = new WatchExpired("w", 1, Duration.ofMillis(1));
+
+    assertThat(found(opened(1, 1), gone, opened(2, -1), message(2, 4))).isEmpty();
+    assertThat(found(opened(1, 1), gone, opened(2, 3), message(2, 4, THIRD)))
+        .containsExactly(WatchedStream.RESUMABLE);
+    assertThat(found(opened(1, 1), gone, opened(2, 1), opened(3, -1), message(3, 4)))
         .containsExactly(WatchedStream.RESUMABLE);
   }
 

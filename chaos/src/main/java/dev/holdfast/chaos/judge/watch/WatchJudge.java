@@ -2,6 +2,7 @@ package dev.holdfast.chaos.judge.watch;
 
 import dev.holdfast.chaos.history.Entry;
 import dev.holdfast.chaos.history.History;
+import dev.holdfast.chaos.history.WatchExpired;
 import dev.holdfast.chaos.history.WatchMessage;
 import dev.holdfast.chaos.history.WatchOpened;
 import dev.holdfast.chaos.judge.JudgeResult;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 ///
 /// The streams of one session are one watch. The recorder may have seen a message that the client
 /// lost when its stream broke. So a stream may repeat changes of the last one, but may not skip
-/// any.
+/// any. A client may begin anew only after a node has told it that the changes are gone.
 public final class WatchJudge {
 
   private static final String NAME = "watches";
@@ -37,6 +38,7 @@ public final class WatchJudge {
       switch (entry) {
         case WatchOpened opened -> of(sessions, opened.session()).add(opened);
         case WatchMessage message -> of(sessions, message.session()).add(message);
+        case WatchExpired expired -> of(sessions, expired.session()).add(expired);
         default -> {}
       }
     }
@@ -66,6 +68,10 @@ public final class WatchJudge {
       kind(session, WatchMessage.class).stream()
           .filter(message -> message.stream() == opened.stream())
           .forEach(stream::add);
+      if (kind(session, WatchExpired.class).stream()
+          .anyMatch(it -> it.stream() == opened.stream())) {
+        stream.expire();
+      }
       before = stream;
       resultBuilder.count("streams");
     }

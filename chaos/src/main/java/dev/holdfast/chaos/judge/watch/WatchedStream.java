@@ -29,6 +29,7 @@ public final class WatchedStream {
   private long complete;
 
   private boolean begun;
+  private boolean hasExpired;
   private final List<Endpoint> partly = new ArrayList<>();
   private final List<Endpoint> current = new ArrayList<>();
   private long partlyOf = -1;
@@ -49,11 +50,18 @@ public final class WatchedStream {
     }
     if (opened.afterRevision() > before.complete) {
       requireNothingBetween(before.complete, opened.afterRevision(), RESUMABLE, before.opened);
+    } else if (!begun && before.hasExpired) {
+      resultBuilder.count("watches begun anew after an error");
     } else if (!begun && !opened.currentFirst()) {
       resultBuilder.found(RESUMABLE, "it starts again without the changes in between", opened);
     } else {
       resultBuilder.count("streams resumed");
     }
+  }
+
+  /// Notes that a node has ended it, because the next changes were gone.
+  void expire() {
+    hasExpired = true;
   }
 
   void add(WatchMessage message) {
