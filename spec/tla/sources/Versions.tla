@@ -20,7 +20,7 @@ CONSTANTS
     MaxDisturbances  \* how many of them happen in one run
 
 ASSUME Disturbances \subseteq
-    { "go back", "go back early", "restart", "old clone", "reset", "pause", "wait", "accept" }
+    { "go back", "go back early", "restart", "old clone", "reset", "reset all", "pause", "wait", "accept" }
 
 VARIABLES
     published,  \* the versions that people have wanted, in the true order
@@ -158,11 +158,17 @@ Publish ==
     /\ published' = Append(published, Len(published) + 1)
     /\ UNCHANGED <<clone, hadHead, storeVars, disturbed>>
 
-(* People go back to an earlier version. That is early if the version      *)
-(* which they leave has not become the head.                               *)
+(* Whether the store knows the commits that people drop if they go back to *)
+(* v. A shallow clone cannot list those that the head has skipped.         *)
+KnowsDropped(v) ==
+    /\ head.version = Tip
+    /\ Order = "shallow" => Ancestors(Tip) \ (Ancestors(v) \cup {v}) \subseteq head.ancestors
+
+(* People go back to an earlier version. That is early if the store does   *)
+(* not know all that they leave.                                           *)
 GoBack(v) ==
     /\ Len(published) < Publications /\ Places(v) # {} /\ v # Tip
-    /\ Disturb(IF head.version = Tip THEN "go back" ELSE "go back early")
+    /\ Disturb(IF KnowsDropped(v) THEN "go back" ELSE "go back early")
     /\ published' = Append(published, v)
     /\ UNCHANGED <<clone, hadHead, storeVars>>
 
@@ -178,9 +184,14 @@ Restart(p, i) ==
     /\ clone' = [clone EXCEPT ![p] = i] /\ hadHead' = hadHead \ {p}
     /\ UNCHANGED <<published, storeVars>>
 
+(* Whether all other planners went back from the head to the version v.    *)
+OthersWereReset(p, v) ==
+    /\ v < head.version /\ Planners # {p}
+    /\ \A q \in Planners \ {p} : q \in hadHead /\ v \in {Version(q), copies[q].version}
+
 (* The files of a running planner are replaced with old ones by mistake.   *)
 Reset(p, i) ==
-    /\ i < clone[p] /\ Disturb("reset")
+    /\ i < clone[p] /\ Disturb(IF OthersWereReset(p, published[i]) THEN "reset all" ELSE "reset")
     /\ clone' = [clone EXCEPT ![p] = i]
     /\ UNCHANGED <<published, hadHead, storeVars>>
 

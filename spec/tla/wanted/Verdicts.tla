@@ -22,8 +22,8 @@ CONSTANTS
     MaxDisturbances
 
 ASSUME Disturbances \subseteq
-    {"health", "weight", "blindness", "pause", "stop", "exclusion", "role", "late report",
-     "outage", "restore", "schedule", "upgrade"}
+    {"health", "relapse", "weight", "blindness", "pause", "stop", "exclusion", "role", "last role",
+     "late report", "outage", "restore", "schedule", "upgrade"}
 
 VARIABLES
     dead,             \* the backends that are truly dead
@@ -209,8 +209,15 @@ Disturb == disturbed < MaxDisturbances /\ disturbed' = disturbed + 1
 
 Switched(set, member) == IF member \in set THEN set \ {member} ELSE set \cup {member}
 
-(* A backend dies or recovers.                                             *)
+(* A voter has found that a has recovered, and has not reported that yet.  *)
+HasUnsentRecovery(a) ==
+    \E c \in {a} \X schedules : \E p \in Voting(c) :
+        c \in Unsent(p) /\ Ballot(c).votes[p].isDown /\ ~results[p][c].finding.isDown
+
+(* A backend dies or recovers.  If it dies before its recovery has been    *)
+(* reported, that is a relapse.                                            *)
 ChangeHealth(a) ==
+    /\ ("relapse" \in Disturbances \/ a \in dead \/ ~HasUnsentRecovery(a)) = TRUE
     /\ Disturb /\ dead' = Switched(dead, a) /\ knownDead' = knownDead \ {a}
     /\ UNCHANGED <<capacity, blind, excluded, status, results, storeVars, missed>>
 
@@ -243,9 +250,12 @@ Exclude(p) ==
     /\ excluded' = excluded \cup {p} /\ results' = [results EXCEPT ![p] = <<>>]
     /\ UNCHANGED <<dead, capacity, blind, status, storeVars, missed, knownDead>>
 
-(* An admin revokes the role of a planner.                                 *)
+(* An admin revokes the role of a planner.  The health states end with the *)
+(* role of their last voter, which is a disturbance of its own while they  *)
+(* keep a dead backend out.                                                *)
 RevokeRole(p) ==
     /\ Disturb /\ p \in roles /\ roles' = roles \ {p}
+    /\ ("last role" \in Disturbances \/ \A c \in LiveChecks : c[1] \in knownDead => Voting(c) # {p}) = TRUE
     /\ ballots' = [c \in Checks |-> WithoutRole(ballots[c], p)]
     /\ UNCHANGED <<schedules, isUpgraded, reports, voters, missed>>
     /\ Conclude(results)
