@@ -26,8 +26,9 @@ Max(S) == CHOOSE n \in S : \A m \in S : m <= n
 
 \* The validity of signatures is 1 or 2, and multiplies KeyTtl and LongestTtl.
 Validities == IF "validity" \in Commands THEN {1, 2} ELSE {1}
+LongestKeyTtl == Max(Validities) * KeyTtl
 Oldest == Max({Max(Validities) * Max({KeyTtl, LongestTtl})} \cup RecordTtls \cup DsTtls
-              \cup (IF "unsign" \in Commands THEN {Max(DsTtls) + KeyTtl} ELSE {}))
+              \cup (IF "unsign" \in Commands THEN {Max(DsTtls \cup {LongestKeyTtl}) + LongestKeyTtl} ELSE {}))
 
 \* How long a cache may have the keys of the zone `z`, and its signed records.
 Counted(z)       == IF PastValidityCounts THEN z.longestValidity ELSE z.validity
@@ -49,9 +50,13 @@ KeySigners(z) == KeysOf(z.ksk) \cup (IF IsPublished(z.second) THEN {z.second.ksk
 
 \* `dsTtl` is the longest TTL of the DS that was seen, and `stated` the one that the operator gave.
 \* `seen` has the keys whose DS the parent was last seen to have.
-Unsigned == [stage |-> "unsigned", age |-> -1, earlierTtl |-> 0, dsTtl |-> 0, stated |-> 0,
+\* `formerKeyTtl` is the longest TTL of the keys with which the zone was signed before.
+Unsigned == [stage |-> "unsigned", age |-> -1, earlierTtl |-> 0, formerKeyTtl |-> 0, dsTtl |-> 0, stated |-> 0,
              seen |-> {}, confirmed |-> FALSE, algorithm |-> 1, second |-> NoSecond,
              validity |-> 1, longestValidity |-> 1, zsk |-> Role(0), ksk |-> Role(0)]
+
+\* The zone `z` after the end of its signing.
+Ended(z) == [Unsigned EXCEPT !.formerKeyTtl = IF FormerKeysCount THEN Max({z.formerKeyTtl, KeysCached(z)}) ELSE 0]
 
 \* Only two commands read `seen`. Models without them leave it empty, and have fewer states.
 Seen(keys) == IF Commands \cap {"cancel", "now"} = {} THEN {} ELSE keys
@@ -70,7 +75,7 @@ NotAsked == [all |-> {}, some |-> {}, ttl |-> -1]
 -----------------------------------------------------------------------------
 \* `ttl` is the longest that the zone's records have or had.
 Starting(z, ttl) ==
-    [z EXCEPT !.stage = "starting", !.age = -1, !.earlierTtl = Max({ttl, KeysCached(z)})]
+    [z EXCEPT !.stage = "starting", !.age = -1, !.earlierTtl = Max({ttl, KeysCached(z), z.formerKeyTtl})]
 
 (* The operator signs the zone.                                            *)
 SignZone(ttl) ==
@@ -166,7 +171,7 @@ UnsignAtOnce ==
     /\ "now" \in Commands
     /\ zone.stage # "unsigned"
     /\ DsFits => ~KnowsOfDs
-    /\ zone' = Unsigned
+    /\ zone' = Ended(zone)
     /\ UNCHANGED made
 
 -----------------------------------------------------------------------------
@@ -235,7 +240,7 @@ AdvanceSigning(everywhere, answered, ttl) ==
         /\ Becomes(
             CASE z.stage = "starting" /\ Waited(z.age, SignaturesFirst, z.earlierTtl) ->
                     [z EXCEPT !.stage = "signed", !.age = -1, !.earlierTtl = 0]
-              [] z.stage = "ending" /\ DsIsFree(z.age - trusted) -> Unsigned
+              [] z.stage = "ending" /\ DsIsFree(z.age - trusted) -> Ended(z)
               [] z.stage = "signed" /\ z.second.phase # "none" ->
                     SteppedAlgorithm(z, DsIsFree(z.second.age))
               [] z.stage = "signed" /\ z.second.phase = "none" ->

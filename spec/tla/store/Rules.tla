@@ -106,7 +106,7 @@ ASSUME Without \subseteq
       "every parent server", "old DS ends", "longest DS TTL", "parent stays",
       "DS gone first", "steady time counts", "unknown TTL is long", "DS fits", "trust ends",
       "cancel goes back", "confirmation ends", "later TTLs count",
-      "algorithm signs first", "algorithm signs last", "past validity counts" }
+      "algorithm signs first", "algorithm signs last", "past validity counts", "former keys count" }
     \cup
     { "plan decides mode", "part is refused", "import only",
       "overtaken is abandoned", "pending is unclaimed", "parent first",
@@ -833,6 +833,9 @@ LaterTtlsCount == "later TTLs count" \notin Without
 
 \* Waits cover the TTLs of the longest validity that the signatures have had.
 PastValidityCounts == "past validity counts" \notin Without
+
+\* The wait before the first CDS covers the TTL of the keys with which the zone was signed before.
+FormerKeysCount == "former keys count" \notin Without
 
 \* A key of a new algorithm is published when all cached records have its signatures.
 AlgorithmSignsFirst == "algorithm signs first" \notin Without

@@ -130,7 +130,8 @@ class ModuleComparisonTest {
     "SigningSteps_cancel_one_key, 100, RollKey CancelRollover",
     "SigningSteps_confirm,         50, UnsignAtOnce",
     "SigningSteps_algorithm,      100, RollAlgorithm CancelRollover",
-    "SigningSteps_validity,       100, RollKey"
+    "SigningSteps_validity,       100, RollKey",
+    "SigningSteps_again,          20,  UnsignAtOnce"
   })
   void specAndMachineAgreeOnChangesOfKeysByHand(
       String configuration, int leastStates, String acceptedAndRefused) {

@@ -203,7 +203,9 @@ public enum Feature {
   ADDED_NAMES(9),
   /// A manual change ends when the files of a source replace static records by pools or an ALIAS,
   /// even if those could give the same answer.
-  EXACT_MARKS(9);
+  EXACT_MARKS(9),
+  /// A zone that is signed again waits for the TTL of its former keys before it publishes a CDS.
+  FORMER_KEYS(9);
 
   private final int format;
 

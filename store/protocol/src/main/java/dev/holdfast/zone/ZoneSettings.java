@@ -6,6 +6,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.pcollections.TreePMap;
 /// @param rollOutPolicy present if plans change the zone in stages
 /// @param gateTrial what the policy's gate has answered before the first rollout
 /// @param retirements in the order of their suffixes
+/// @param formerKeyTtl the longest TTL of the keys of all signings that have ended
 public record ZoneSettings(
     GuardSettings guards,
     TreePMap<DomainName, GuardSettings> guardsAt,
@@ -28,7 +30,8 @@ public record ZoneSettings(
     Optional<Signing> signing,
     Optional<RollOutPolicy> rollOutPolicy,
     Optional<GateAnswer> gateTrial,
-    List<Retirement> retirements) {
+    List<Retirement> retirements,
+    Optional<Duration> formerKeyTtl) {
 
   public static final int MAX_HISTORY = 100;
 
@@ -40,7 +43,8 @@ public record ZoneSettings(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          Optional.empty());
 
   public ZoneSettings {
     checkHistory(historyLimit);
@@ -63,7 +67,14 @@ public record ZoneSettings(
 
   public ZoneSettings withGuards(GuardSettings changed) {
     return new ZoneSettings(
-        changed, guardsAt, historyLimit, signing, rollOutPolicy, gateTrial, retirements);
+        changed,
+        guardsAt,
+        historyLimit,
+        signing,
+        rollOutPolicy,
+        gateTrial,
+        retirements,
+        formerKeyTtl);
   }
 
   public ZoneSettings withGuardsAt(DomainName owner, GuardSettings changed) {
@@ -74,27 +85,47 @@ public record ZoneSettings(
         signing,
         rollOutPolicy,
         gateTrial,
-        retirements);
+        retirements,
+        formerKeyTtl);
   }
 
   public ZoneSettings withHistoryLimit(int changed) {
     return new ZoneSettings(
-        guards, guardsAt, changed, signing, rollOutPolicy, gateTrial, retirements);
+        guards, guardsAt, changed, signing, rollOutPolicy, gateTrial, retirements, formerKeyTtl);
   }
 
   public ZoneSettings withSigning(Optional<Signing> changed) {
     return new ZoneSettings(
-        guards, guardsAt, historyLimit, changed, rollOutPolicy, gateTrial, retirements);
+        guards,
+        guardsAt,
+        historyLimit,
+        changed,
+        rollOutPolicy,
+        gateTrial,
+        retirements,
+        formerKeyTtl);
+  }
+
+  public ZoneSettings withFormerKeyTtl(Optional<Duration> changed) {
+    return new ZoneSettings(
+        guards, guardsAt, historyLimit, signing, rollOutPolicy, gateTrial, retirements, changed);
   }
 
   public ZoneSettings withRollOutPolicy(Optional<RollOutPolicy> changed) {
     return new ZoneSettings(
-        guards, guardsAt, historyLimit, signing, changed, Optional.empty(), retirements);
+        guards,
+        guardsAt,
+        historyLimit,
+        signing,
+        changed,
+        Optional.empty(),
+        retirements,
+        formerKeyTtl);
   }
 
   public ZoneSettings withGateTrial(Optional<GateAnswer> changed) {
     return new ZoneSettings(
-        guards, guardsAt, historyLimit, signing, rollOutPolicy, changed, retirements);
+        guards, guardsAt, historyLimit, signing, rollOutPolicy, changed, retirements, formerKeyTtl);
   }
 
   /// The permission with exactly this suffix.
@@ -104,7 +135,14 @@ public record ZoneSettings(
 
   public ZoneSettings withRetirements(List<Retirement> changed) {
     return new ZoneSettings(
-        guards, guardsAt, historyLimit, signing, rollOutPolicy, gateTrial, List.copyOf(changed));
+        guards,
+        guardsAt,
+        historyLimit,
+        signing,
+        rollOutPolicy,
+        gateTrial,
+        List.copyOf(changed),
+        formerKeyTtl);
   }
 
   /// @param changed empty to remove the permission of this suffix

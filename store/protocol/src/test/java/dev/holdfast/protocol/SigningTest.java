@@ -102,6 +102,26 @@ class SigningTest {
   }
 
   @Test
+  void theTtlOfFormerKeysIsWaitedFor() {
+    store.apply(store.put("www." + CHILD, a(1)));
+    SigningPolicy shorter = validity(Duration.ofMinutes(1)).policy();
+    KeyChange signAgain =
+        new KeyChange.SignZone(
+            APEX, shorter, NEXT_KSK, NEXT_ZSK, false, List.of(), store.now(), List.of());
+    change(signAgain);
+    assertThat(signing().stage().earlierTtl()).isLessThan(Duration.ofHours(1));
+    change(unsignZone(APEX, true));
+    sign();
+
+    for (int times = 0; times < 2; times++) {
+      assertThat(change(unsignZone(APEX, true))).isEmpty();
+      assertThat(change(signAgain)).isEmpty();
+
+      assertThat(signing().stage().earlierTtl()).isEqualTo(Duration.ofHours(1));
+    }
+  }
+
+  @Test
   void aLateReportCountsForNoLaterStep() {
     signAndWait();
     long earlier = signing().version();

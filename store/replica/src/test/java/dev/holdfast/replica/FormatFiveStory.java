@@ -56,6 +56,12 @@ final class FormatFiveStory {
     change(new KeyChange.EncryptKeys(FormatStory.ZONE, List.of(again)));
 
     List<Dnskey> others = List.of(key(Dnskey.ZSK, 4).dnskey());
+    if (story.has(Feature.FORMER_KEYS)) {
+      sign(INNER, SigningPolicy.DEFAULT, List.of());
+      story.submit(new Command.Unfreeze(new Command.Held.WholeStore()));
+      change(new KeyChange.UnsignZone(INNER, true, Optional.empty(), List.of()));
+      story.submit(new Command.Freeze(new Command.Held.WholeStore()));
+    }
     sign(INNER, SigningPolicy.DEFAULT, others);
     change(
         new KeyChange.SetSigning(

@@ -20,6 +20,7 @@ import dev.holdfast.signing.SteadyTime;
 import dev.holdfast.spec.conformance.Counterpart;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
+import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,8 +49,12 @@ final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World
   /// @param made the number of keys so far
   /// @param refusals the rules that have refused the last command
   record World(Sender store, int made, Set<String> refusals) {
+    Zone zone() {
+      return store.state().zones().find(APEX).orElseThrow();
+    }
+
     Optional<Signing> signing() {
-      return store.state().zones().find(APEX).orElseThrow().signing();
+      return zone().signing();
     }
 
     SigningKey nextKey(boolean isKsk) {
@@ -185,16 +190,19 @@ final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World
 
   @Override
   public Object compared(World world) {
-    return world.signing().map(signing -> zone(signing, world.store().now())).orElse("unsigned");
+    return world.signing().map(signing -> zone(signing, world)).orElse("unsigned");
   }
 
-  private Object zone(Signing signing, Instant now) {
+  private Object zone(Signing signing, World world) {
+    Instant now = world.store().now();
+    Optional<Duration> former = world.zone().settings().formerKeyTtl();
     Stage stage = signing.stage();
     boolean isStarting = stage.kind() == Stage.Kind.STARTING;
     return Map.ofEntries(
         Map.entry("stage", stage.kind().name().toLowerCase(Locale.ROOT)),
         Map.entry("age", age(stage.seenAt(), now)),
         Map.entry("earlierTtl", isStarting ? ticks(stage.earlierTtl().toSeconds()) : 0),
+        Map.entry("formerKeyTtl", ticks(former.orElse(Duration.ZERO).toSeconds())),
         Map.entry("dsTtl", ticks(signing.parent().map(ParentView::ttlSeconds).orElse(0))),
         Map.entry("stated", ticks(signing.policy().dsTtl().orElse(Duration.ZERO).toSeconds())),
         Map.entry("validity", validity(signing)),

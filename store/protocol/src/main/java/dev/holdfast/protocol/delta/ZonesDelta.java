@@ -96,7 +96,8 @@ public final class ZonesDelta {
                 var signing,
                 var rollOutPolicy,
                 var gateTrial,
-                var retirements),
+                var retirements,
+                var formerKeyTtl),
             var endpoints,
             _,
             var spent,
@@ -114,7 +115,7 @@ public final class ZonesDelta {
     if (differ(guards, settings.guards()) || differ(guardsAt, settings.guardsAt())) {
       changes.add(new GuardsChanged(was, is));
     }
-    if (differ(signing, settings.signing())) {
+    if (differ(signing, settings.signing()) || differ(formerKeyTtl, settings.formerKeyTtl())) {
       changes.add(new SigningChanged(was, is));
     }
     // A rollout may hold copies of many names, so it is compared by identity. So is the trial of a

@@ -125,7 +125,14 @@ final class SigningStart {
     if (shared) {
       return Stage.of(Stage.Kind.SHARED, otherKeys, Duration.ZERO);
     }
-    return Stage.of(Stage.Kind.STARTING, otherKeys, longestCached(zone, policy));
+    return Stage.of(
+        Stage.Kind.STARTING, otherKeys, coveringFormerKeys(zone, longestCached(zone, policy)));
+  }
+
+  /// FormerKeysCount: `ttl`, or the TTL of the zone's former keys if that is longer. A server that
+  /// is behind may still answer with those keys, and they do not match the next DS.
+  static Duration coveringFormerKeys(Zone zone, Duration ttl) {
+    return zone.settings().formerKeyTtl().filter(former -> former.compareTo(ttl) > 0).orElse(ttl);
   }
 
   /// How long a resolver may keep any answer that the zone has given.

@@ -19,6 +19,8 @@ import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.ZoneSettings;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -291,11 +293,20 @@ public final class SigningTransitions {
     }
     boolean sameKeys = zone.signing().flatMap(was -> next.filter(was::hasKeysOf)).isPresent();
     boolean sameAnswers = zone.signing().flatMap(was -> next.filter(was::signsLike)).isPresent();
+    ZoneSettings settings =
+        next.isEmpty() && state.has(Feature.FORMER_KEYS) ? withFormerKeyTtl(zone) : zone.settings();
     Zone changed =
         zone.with(
-            zone.settings()
-                .withSigning(sameKeys ? next : next.map(it -> it.withVersion(change.revision()))));
+            settings.withSigning(
+                sameKeys ? next : next.map(it -> it.withVersion(change.revision()))));
     return state.with(state.zones().with(sameAnswers ? changed : changed.nextVersion()));
+  }
+
+  /// The settings of `zone`, whose signing ends, with the TTL of its keys.
+  private static ZoneSettings withFormerKeyTtl(Zone zone) {
+    Duration ttl = Duration.ofSeconds(zone.signing().orElseThrow().policy().keysCachedSeconds());
+    return zone.settings()
+        .withFormerKeyTtl(Optional.of(SigningStart.coveringFormerKeys(zone, ttl)));
   }
 
   /// The step for the audit log; empty if there was none.

@@ -109,6 +109,7 @@ final class ItemCodec {
     encoder.count(settings.retirements().size());
     settings.retirements().forEach(encoder::stored);
     settings.gateTrial().ifPresent(encoder::stored);
+    settings.formerKeyTtl().ifPresent(ttl -> encoder.number(ttl.toSeconds()));
   }
 
   static void deletedZone(ItemEncoder encoder, DomainName apex, long floor) {

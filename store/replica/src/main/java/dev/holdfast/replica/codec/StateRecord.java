@@ -58,6 +58,7 @@ import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Sweep;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +120,8 @@ sealed interface StateRecord {
       @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Sweep> sweep,
       @Since(Feature.ROLL_OUTS) Optional<RollOutPolicy> rollOutPolicy,
       @Since(Feature.GATE_CHECKS) Optional<GateAnswer> gateTrial,
-      @Since(Feature.RETIREMENT) List<Retirement> retirements)
+      @Since(Feature.RETIREMENT) List<Retirement> retirements,
+      @Since(Feature.FORMER_KEYS) Optional<Duration> formerKeyTtl)
       implements StateRecord {
 
     static ZoneHead of(Zone zone) {
@@ -138,7 +140,8 @@ sealed interface StateRecord {
           Optional.of(zone.sweep()).filter(it -> !it.equals(Sweep.NEVER)),
           zone.settings().rollOutPolicy(),
           zone.settings().gateTrial(),
-          zone.settings().retirements());
+          zone.settings().retirements(),
+          zone.settings().formerKeyTtl());
     }
 
     Zone zone() {
@@ -150,7 +153,8 @@ sealed interface StateRecord {
               .withSigning(signing)
               .withRollOutPolicy(rollOutPolicy)
               .withGateTrial(gateTrial)
-              .withRetirements(retirements);
+              .withRetirements(retirements)
+              .withFormerKeyTtl(formerKeyTtl);
       return Zone.of(
               name,
               soa,

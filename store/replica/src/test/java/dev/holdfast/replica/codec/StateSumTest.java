@@ -96,7 +96,8 @@ class StateSumTest {
     Stream<Zones> withOtherSettings =
         Stream.of(
                 retiring.settings().withRetirements(List.of()),
-                retiring.settings().withGateTrial(Optional.empty()))
+                retiring.settings().withGateTrial(Optional.empty()),
+                retiring.settings().withFormerKeyTtl(Optional.of(Duration.ofHours(1))))
             .map(it -> last.zones().with(retiring.with(it)));
 
     assertThat(
