@@ -300,7 +300,14 @@ final class NodeSteps {
 
   private void follow(LogEnd most, long applied) {
     leader = facts.leader(term).equals(node) ? "" : facts.leader(term);
-    lost(!leader.isEmpty() && most.compareTo(end) > 0 ? most : end, applied);
+    LogEnd received = mayHaveTruncated() ? new LogEnd(term, facts.reached(term)) : most;
+    lost(!leader.isEmpty() && received.compareTo(end) > 0 ? received : end, applied);
+  }
+
+  /// A follower truncates entries that conflict with those of a new leader, and may end before it
+  /// has synced their replacements. The specification decides whether there was a conflict.
+  private boolean mayHaveTruncated() {
+    return onDisk < synced && end.term() < term && facts.reached(term) >= 0;
   }
 
   /// A leader may have sent entries that its own disk has lost.

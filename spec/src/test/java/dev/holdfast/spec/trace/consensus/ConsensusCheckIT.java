@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -194,6 +195,33 @@ class ConsensusCheckIT {
     ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
+  }
+
+  /// Node a has synced entry 6 of term 1. It ends under the next leader, and then lacks that entry.
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the leader has another entry there, 5, true",
+    "the leader has the same entry, 7, false"
+  })
+  void aFollowerMayEndBetweenATruncationAndItsNextSync(
+      String conflict, int electedAt, boolean allowed) throws Exception {
+    String vote = "vote \"term\":2,\"vote\":\"\"\n";
+    String start =
+        """
+        start "format":1,"node":"a","term":2,"vote":"","log":[{"term":1,"index":5}],"applied":5,"voters":["a","b","c"],"learners":[]
+        """;
+    String log = "\"last\":%1$d,\"synced\":%1$d";
+    Map<String, String> run = new TreeMap<>(RecordedRun.NODES);
+    assertThat(run.get("a")).contains(vote);
+    run.computeIfPresent("a", (_, text) -> text.replace(vote, vote + start));
+    run.computeIfPresent(
+        "b", (_, text) -> text.replace(log.formatted(5), log.formatted(electedAt)));
+
+    ConsensusReport report = check(RecordedRun.write(run, directory));
+
+    assertThat(report.unexplained().map(it -> it.node() + ":" + it.line()))
+        .as("%s: %s", conflict, report.text())
+        .isEqualTo(allowed ? Optional.empty() : Optional.of("a:7"));
   }
 
   @Test
