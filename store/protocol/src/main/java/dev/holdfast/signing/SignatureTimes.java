@@ -27,6 +27,22 @@ public record SignatureTimes(Duration validity, long period) {
     return new SignatureTimes(validity, time.getEpochSecond() / periodSeconds(validity));
   }
 
+  /// The time from which first signatures count. The store's time goes on when all clocks are set
+  /// back, but may itself be ahead. So it counts only as far as the signatures are valid at
+  /// `timeOfDay` too.
+  public static Instant firstTime(Instant storeTime, Instant timeOfDay) {
+    Instant latest = latestValidAt(timeOfDay);
+    if (storeTime.isAfter(latest)) {
+      return latest;
+    }
+    return storeTime.isAfter(timeOfDay) ? storeTime : timeOfDay;
+  }
+
+  /// The latest time from which signatures may count, if resolvers are to accept them at `time`.
+  private static Instant latestValidAt(Instant time) {
+    return time.plus(BACKDATED).minus(CLOCK_ERROR);
+  }
+
   private static long periodSeconds(Duration validity) {
     return validity.toSeconds() / PERIODS_PER_VALIDITY;
   }
@@ -34,7 +50,7 @@ public record SignatureTimes(Duration validity, long period) {
   /// These times at a later moment. They go back only as far as needed to be valid at `time`: the
   /// clocks may have been ahead before, or may be behind now.
   SignatureTimes renewedAt(Instant time) {
-    long latest = at(validity, time.plus(BACKDATED).minus(CLOCK_ERROR)).period;
+    long latest = at(validity, latestValidAt(time)).period;
     return new SignatureTimes(validity, Math.clamp(period, at(validity, time).period, latest));
   }
 

@@ -44,7 +44,7 @@ public record Signing(
 
   private static final Rdata DELETE_KEY = Rdata.of(new byte[] {0, 0, 3, 0, 0});
 
-  /// @param time the time of day, for the first signatures
+  /// @param time from which the first signatures count
   public static Signing begin(
       SigningPolicy policy, Stage stage, KeyRole zsk, KeyRole ksk, Instant time) {
     long period = SignatureTimes.at(policy.validity(), time).period();

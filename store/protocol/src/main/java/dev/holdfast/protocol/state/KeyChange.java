@@ -34,7 +34,7 @@ public sealed interface KeyChange {
   /// @param zsk equal to `ksk` where one key has both jobs
   /// @param shared whether another signer goes on answering for the zone, with the keys that the
   ///   zone has among its records and `otherKeys`
-  /// @param time the time of day: the store's may be ahead of it
+  /// @param time from which the first signatures count. The store's time may be too far ahead
   @Stored(1)
   record SignZone(
       DomainName zone,
@@ -50,7 +50,7 @@ public sealed interface KeyChange {
   /// Changes how a zone is signed, and cancels an [UnsignZone] that has not ended.
   ///
   /// @param otherKeys of another signer; none once it no longer answers; absent to keep them
-  /// @param time the time of day, for the first signatures with another validity. Without it, the
+  /// @param time from which the first signatures with another validity count. Without it, the
   ///   validity must stay
   @Stored(2)
   record SetSigning(

@@ -29,6 +29,7 @@ import dev.holdfast.server.translation.zone.SigningMessages;
 import dev.holdfast.server.translation.zone.SigningRequests;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.ParentView;
+import dev.holdfast.signing.SignatureTimes;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
@@ -54,6 +55,7 @@ import dev.holdfast.zone.Zone;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -151,7 +153,7 @@ public final class SigningService extends SigningServiceGrpc.SigningServiceImplB
         zsk,
         asked.shared().orElse(false),
         asked.otherKeys(),
-        changes.timeOfDay(),
+        firstSignatureTime(),
         overrides);
   }
 
@@ -235,7 +237,11 @@ public final class SigningService extends SigningServiceGrpc.SigningServiceImplB
             .shared()
             .map(shared -> shared && others.isEmpty() ? signing.stage().otherKeys() : others),
         Field.overrides(request.getOverrideIdsList()),
-        keepsValidity ? Optional.empty() : Optional.of(changes.timeOfDay()));
+        keepsValidity ? Optional.empty() : Optional.of(firstSignatureTime()));
+  }
+
+  private Instant firstSignatureTime() {
+    return SignatureTimes.firstTime(changes.now(), changes.timeOfDay());
   }
 
   @Override
