@@ -26,9 +26,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -104,9 +105,10 @@ class RollingUpgradeEndToEnd {
   /// This node may be silent, and then answer SERVFAIL until the leader has brought it up to date.
   private volatile Member restarted;
 
-  @Test
-  void upgradeUnderWritesLosesNothingAndChangesNoAnswer() throws Exception {
-    Path old = Release.LAST.launcher();
+  @ParameterizedTest
+  @EnumSource(names = {"V0_4", "LAST"})
+  void upgradeUnderWritesLosesNothingAndChangesNoAnswer(Release release) throws Exception {
+    Path old = release.launcher();
     try (MixedCluster cluster = new MixedCluster(directory)) {
       List<Member> members = List.of(cluster.first, cluster.second, cluster.addMember());
       for (Member member : members) {

@@ -64,10 +64,11 @@ class UpgradeEndToEnd {
   private Path old;
   private MixedCluster cluster;
 
-  /// The upgrade from release 0.2 brings the first definitions, and that from 0.3 the sources.
+  /// The upgrade from release 0.2 brings the first definitions, that from 0.3 the sources, and that
+  /// from 0.4 production branches and atomic plans.
   static List<Release> releases() {
     return TestSize.choose(
-        List.of(Release.LAST), List.of(Release.V0_2, Release.V0_3, Release.LAST));
+        List.of(Release.LAST), List.of(Release.V0_2, Release.V0_3, Release.V0_4, Release.LAST));
   }
 
   @ParameterizedTest
