@@ -54,7 +54,7 @@ class PreviousFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6, 7, 8})
+  @ValueSource(ints = {5, 6, 7, 8, 9})
   void keepsEverythingOfThatFormatThatARestoreNeeds(int format) throws IOException {
     State state = story(format).getLast();
 
@@ -180,7 +180,7 @@ class PreviousFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {6, 7, 8})
+  @ValueSource(ints = {6, 7, 8, 9})
   void readsTheLastSectionWhoseFormatIsKnown(int readable) throws IOException {
     State state = story(Formats.NEWEST).getLast();
 

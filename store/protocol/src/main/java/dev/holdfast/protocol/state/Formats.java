@@ -20,7 +20,7 @@ public final class Formats {
   public static final int OLDEST = 1;
 
   /// The newest that this software knows.
-  public static final int NEWEST = 9;
+  public static final int NEWEST = 10;
 
   /// The rules that an override can lift only since a feature has brought them.
   private static final Map<String, Feature> NEW_RULES =
