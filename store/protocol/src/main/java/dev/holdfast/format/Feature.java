@@ -182,6 +182,9 @@ public enum Feature {
   /// public one.
   PRIVATE_ADDRESSES(9),
 
+  /// Outsiders get the records that a parent zone has at and below the name of a private zone.
+  PUBLIC_PARENT_RECORDS(9),
+
   /// The checksum of the state uses XXH3 instead of SHA-256, and under load it is computed only at
   /// log indexes that all members agree on.
   FAST_STATE_SUMS(9),
@@ -205,7 +208,11 @@ public enum Feature {
   /// even if those could give the same answer.
   EXACT_MARKS(9),
   /// A zone that is signed again waits for the TTL of its former keys before it publishes a CDS.
-  FORMER_KEYS(9);
+  FORMER_KEYS(9),
+
+  /// The state records that its cluster has skipped [#PUBLIC_PARENT_RECORDS], and therefore goes on
+  /// hiding those records.
+  HIDDEN_PARENT_RECORDS(10);
 
   private final int format;
 

@@ -121,7 +121,8 @@ public final class Restoration {
         generation(),
         generation(),
         saved.lastOverride() + leap,
-        Optional.empty());
+        Optional.empty(),
+        saved.counters().keepsParentRecordsHidden());
   }
 
   private Zones zones() {

@@ -40,6 +40,9 @@ final class Upgrade {
         && state.has(Feature.SOURCES)) {
       next = PlanEffects.recounted(next);
     }
+    if (next.has(Feature.HIDDEN_PARENT_RECORDS) && state.hidesParentRecords()) {
+      next = next.with(next.counters().keepingParentRecordsHidden());
+    }
     return next;
   }
 

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Goal: the mark on a new field decides what a command needs, and what an older format gets.
 class FormatsTest {
@@ -62,6 +64,28 @@ class FormatsTest {
     assertThat(begun.reaching(6).rules()).isEqualTo(Rules.of(6));
     assertThat(begun.reaching(5)).isSameAs(begun);
     assertThat(begun.reaching(4)).isSameAs(begun);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'1', false",
+    "'1 10', false",
+    "'1 9 10', false",
+    "'1 8 9', false",
+    "'1 8 9 10', false",
+    "'1 8', true",
+    "'1 8 10', true",
+    "'1 2 10', true"
+  })
+  void onlyAClusterThatComesFromBelowFormat9HidesParentRecords(String formats, boolean hides) {
+    State state = State.begunIn(Formats.OLDEST).drawingGeneration();
+    for (String format : formats.split(" ", -1)) {
+      state = Protocol.reaching(state, Integer.parseInt(format));
+    }
+
+    assertThat(state.hidesParentRecords()).isEqualTo(hides);
+    assertThat(Restoration.of(state, 1, "operator", "a restore").hidesParentRecords())
+        .isEqualTo(hides);
   }
 
   @Test

@@ -200,6 +200,7 @@ class FormatTest {
     State read = StateReader.read(new ByteArrayInputStream(written.toByteArray()));
 
     assertThat(read.with(upgraded.rules())).isEqualTo(upgraded);
+    assertThat(read.hidesParentRecords()).isEqualTo(format >= 2 && format <= 8);
     assertThat(
             read.zones().all().stream()
                 .flatMap(zone -> zone.endpoints().values().stream())

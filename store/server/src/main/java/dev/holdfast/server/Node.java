@@ -258,6 +258,7 @@ public final class Node implements AutoCloseable {
     ClientViews views =
         new ClientViews(
             config,
+            () -> replica.durable().state(),
             zones,
             history,
             () -> catalog.ifPresent(it -> it.renew(replica.durable().state())));

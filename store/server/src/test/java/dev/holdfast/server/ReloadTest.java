@@ -4,12 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.config.ConfigLoader;
 import dev.holdfast.server.config.ConfigSources;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.ClusterServiceGrpc;
+import dev.holdfast.v1.ExplainRequest;
+import dev.holdfast.v1.ExplainServiceGrpc;
 import dev.holdfast.v1.GetOverviewRequest;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.StatusRequest;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -99,6 +107,41 @@ class ReloadTest {
 
     reload(FILE.with("dns.private_zones", "example.=127.0.0.0/8"));
     assertThat(rcodeOfWww()).isEqualTo("NOERROR");
+  }
+
+  @Test
+  void theSettingForParentRecordsOverridesWhatAnUpgradeHasKept() {
+    TestNodeFile hiding = FILE.with("dns.private_zones", "www.example.=10.0.0.0/8");
+    State fresh = ONE.replica().applied().state();
+    reload(hiding);
+    assertThat(rcodeOfWww()).isEqualTo("NOERROR");
+    reload(hiding.with("dns.parent_records", "hide"));
+    assertThat(rcodeOfWww()).isEqualTo("NXDOMAIN");
+
+    reload(hiding);
+    ONE.replica().continueFrom(Protocol.reaching(fresh.with(Rules.of(8)), Formats.NEWEST));
+    try {
+      assertThat(rcodeOfWww()).isEqualTo("NXDOMAIN");
+      assertThat(
+              ExplainServiceGrpc.newBlockingStub(ONE.node().channel())
+                  .explain(
+                      ExplainRequest.newBuilder()
+                          .setName("www.example.")
+                          .setClient("192.0.2.9")
+                          .build())
+                  .toString())
+          .contains("NXDOMAIN", "set dns.parent_records to publish");
+      assertThat(
+              ClusterServiceGrpc.newBlockingStub(ONE.node().channel())
+                  .status(StatusRequest.getDefaultInstance())
+                  .getHidesParentRecords())
+          .isTrue();
+
+      reload(hiding.with("dns.parent_records", "publish"));
+      assertThat(rcodeOfWww()).isEqualTo("NOERROR");
+    } finally {
+      ONE.replica().continueFrom(fresh);
+    }
   }
 
   @Test

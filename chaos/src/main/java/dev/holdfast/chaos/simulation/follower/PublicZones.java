@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.follower;
 
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.protocol.state.State;
@@ -29,7 +30,8 @@ final class PublicZones implements Follower {
         new ZoneViews(
                 () -> catalog.with(state),
                 new PrivateZones(Map.of(privateZone, List.of())),
-                Optional.of(CATALOG))
+                Optional.of(CATALOG),
+                () -> ParentRecords.of(state))
             .all()
             .getFirst()
             .zones();

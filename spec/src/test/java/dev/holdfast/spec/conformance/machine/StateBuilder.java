@@ -51,7 +51,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
             Numbers.generation(seen.lastGeneration()),
             Numbers.generation(seen.zone().floor()),
             InitialState.idOf(seen.overrides().last()),
-            Optional.empty());
+            Optional.empty(),
+            false);
     return new State(
         start.rules(),
         counters,

@@ -3,6 +3,7 @@ package dev.holdfast.cli.config;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.dns.subnet.GeoIpFile;
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -14,6 +15,7 @@ import dev.holdfast.server.config.TrafficConfig;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -74,11 +76,12 @@ final class CheckConfig implements Callable<Integer> {
       spec.commandLine()
           .getOut()
           .printf(
-              "The zone %s is private to %s. Other clients get the records that a parent zone has at and below that name, except the delegation.%n",
+              "The zone %s is private to %s. %s%n",
               apex,
               privateZones.networks().get(apex).stream()
                   .map(Network::toString)
-                  .collect(Collectors.joining(", ")));
+                  .collect(Collectors.joining(", ")),
+              parentRecords(config.dns().clients().parentRecords()));
     }
     List<Network> internal = config.dns().clients().internalNetworks().networks();
     if (!internal.isEmpty()) {
@@ -89,6 +92,21 @@ final class CheckConfig implements Callable<Integer> {
               internal.stream().map(Network::toString).collect(Collectors.joining(", ")));
     }
     return ExitCode.DONE.code();
+  }
+
+  private static String parentRecords(Optional<ParentRecords> setting) {
+    String published =
+        "Other clients get the records that a parent zone has at and below that name, except the delegation.";
+    return setting
+        .map(it ->
+            switch (it) {
+              case PUBLISH -> published;
+              case HIDE ->
+                  "Other clients get none of the records that a parent zone has at and below that name.";
+            })
+        .orElse(
+            published
+                + " They get none of them if the cluster was upgraded directly from release 0.4.0 or earlier; set dns.parent_records to decide.");
   }
 
   private void checkDnstap(EffectiveConfig effective) {

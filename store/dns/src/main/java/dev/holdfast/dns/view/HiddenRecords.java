@@ -22,11 +22,12 @@ import java.util.stream.Stream;
 /// Decides which records of the visible zones would reveal a hidden one: its delegation with DS
 /// records and glue, its entry in the catalog, and the addresses that an ALIAS has copied from it.
 ///
-/// All other records of a parent zone stay. Without the delegation, the parent answers with those
-/// at and below the hidden apex, such as a public address or an ACME challenge.
+/// Without the delegation, the parent zone answers for the names at and below the hidden apex.
+/// [ParentRecords] decides whether its other records at those names are hidden too.
 ///
 /// @param apexes of the hidden zones, which need not exist
-record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catalog) {
+record HiddenRecords(
+    NavigableSet<DomainName> apexes, Optional<DomainName> catalog, ParentRecords parentRecords) {
   private static final RecordType PTR = new RecordType(12);
 
   /// Whether a hidden apex lies on the way from `name` up to `top`.
@@ -37,6 +38,11 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
       }
     }
     return false;
+  }
+
+  /// Whether all records are hidden that the visible zone `apex` has at `name`.
+  boolean hidesAll(DomainName name, DomainName apex) {
+    return parentRecords == ParentRecords.HIDE && covers(name, apex);
   }
 
   boolean isCatalog(DomainName apex) {
@@ -84,7 +90,7 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
   /// The records of `live` that clients may get, at `name` in the visible `zone`.
   RecordSets visible(Zones store, Zone zone, DomainName name, Live live) {
     RecordSets contents = live.contents();
-    if (isCatalog(zone.name()) && listsHiddenZone(contents)) {
+    if (hidesAll(name, zone.name()) || (isCatalog(zone.name()) && listsHiddenZone(contents))) {
       return RecordSets.NONE;
     }
     if (apexes.contains(name)) {

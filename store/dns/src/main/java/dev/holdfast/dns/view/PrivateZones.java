@@ -38,9 +38,10 @@ public record PrivateZones(Map<DomainName, List<Network>> networks) {
 
   /// One version of the zones as `client` gets it. This may read all names, so the DNS server keeps
   /// [ZoneViews] instead.
-  public Zones visibleTo(Rdata client, Zones store) {
-    HiddenRecords hidden = new HiddenRecords(new TreeSet<>(hiddenFrom(client)), Optional.empty());
-    return new ZoneView(0, () -> store, hidden).zones().get();
+  public Zones visibleTo(Rdata client, Zones store, ParentRecords parentRecords) {
+    return new ZoneView(0, () -> store, hiddenFrom(client), Optional.empty(), () -> parentRecords)
+        .zones()
+        .get();
   }
 
   Set<DomainName> hiddenFrom(Rdata client) {

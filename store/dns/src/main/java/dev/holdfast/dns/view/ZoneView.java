@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,7 +44,8 @@ import org.pcollections.TreePSet;
 public final class ZoneView {
   private final int number;
   private final Supplier<Zones> store;
-  private final HiddenRecords hidden;
+  private final Supplier<ParentRecords> parentRecords;
+  private volatile HiddenRecords hidden;
 
   /// For each zone, the visible rest of the endpoints that have hidden records.
   private final Map<DomainName, SortedMap<DomainName, Endpoint>> reduced = new HashMap<>();
@@ -57,14 +59,22 @@ public final class ZoneView {
   /// The names that have been glue of a hidden delegation, or an ALIAS with hidden addresses.
   private final Set<DomainName> hiddenSinceStart = ConcurrentHashMap.newKeySet();
 
-  private volatile Version version = new Version(Zones.NONE, Zones.NONE);
+  private volatile Version version;
 
-  private record Version(Zones store, Zones visible) {}
+  private record Version(Zones store, ParentRecords parentRecords, Zones visible) {}
 
-  ZoneView(int number, Supplier<Zones> store, HiddenRecords hidden) {
+  /// @param parentRecords follows the store, whose upgrade or first snapshot can change it
+  ZoneView(
+      int number,
+      Supplier<Zones> store,
+      Set<DomainName> hiddenApexes,
+      Optional<DomainName> catalog,
+      Supplier<ParentRecords> parentRecords) {
     this.number = number;
     this.store = store;
-    this.hidden = hidden;
+    this.parentRecords = parentRecords;
+    this.hidden = new HiddenRecords(new TreeSet<>(hiddenApexes), catalog, parentRecords.get());
+    this.version = new Version(Zones.NONE, hidden.parentRecords(), Zones.NONE);
   }
 
   /// The index in [ZoneViews#all].
@@ -88,6 +98,7 @@ public final class ZoneView {
     return !hidden.apexes().isEmpty()
         && (hidden.isCatalog(apex)
             || hidden.apexes().contains(name)
+            || hidden.hidesAll(name, apex)
             || hiddenSinceStart.contains(name));
   }
 
@@ -106,11 +117,18 @@ public final class ZoneView {
 
   private Zones current() {
     Version known = version;
-    return known.store() == store.get() ? known.visible() : advance();
+    return known.store() == store.get() && known.parentRecords() == parentRecords.get()
+        ? known.visible()
+        : advance();
   }
 
   private synchronized Zones advance() {
+    // In the other order, the zones of a first snapshot could meet the rule of the empty store.
     Zones next = store.get();
+    ParentRecords rule = parentRecords.get();
+    if (rule != version.parentRecords()) {
+      startOver(rule);
+    }
     Zones before = version.store();
     if (next == before) {
       return version.visible();
@@ -133,8 +151,17 @@ public final class ZoneView {
             }
           });
     }
-    version = new Version(next, visible(next, changed));
+    version = new Version(next, rule, visible(next, changed));
     return version.visible();
+  }
+
+  /// Forgets all zones, so that each is derived anew.
+  private void startOver(ParentRecords rule) {
+    hidden = new HiddenRecords(hidden.apexes(), hidden.catalog(), rule);
+    reduced.clear();
+    aliases.clear();
+    exposed.clear();
+    version = new Version(Zones.NONE, rule, Zones.NONE);
   }
 
   private void follow(Zones next, ZoneChange change) {
@@ -171,7 +198,10 @@ public final class ZoneView {
     RecordSets visible =
         live.map(it -> hidden.visible(next, zone, name, it)).orElse(RecordSets.NONE);
     boolean isReduced = visible.size() < zone.contents(name).size();
-    boolean isAlias = isReduced && !hidden.copiedTypes(next, live.orElseThrow()).isEmpty();
+    boolean isAlias =
+        isReduced
+            && !hidden.hidesAll(name, apex)
+            && !hidden.copiedTypes(next, live.orElseThrow()).isEmpty();
     hidden.glueOf(zone, name).forEach(hiddenSinceStart::add);
     if (isAlias) {
       hiddenSinceStart.add(name);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,12 +19,16 @@ public final class ZoneViews {
 
   /// @param store returns the current zones; must be quick and must not block
   /// @param catalog the zone of `store` that lists the others
-  public ZoneViews(Supplier<Zones> store, PrivateZones privateZones, Optional<DomainName> catalog) {
+  /// @param parentRecords must be as quick as `store`, and at least as current
+  public ZoneViews(
+      Supplier<Zones> store,
+      PrivateZones privateZones,
+      Optional<DomainName> catalog,
+      Supplier<ParentRecords> parentRecords) {
     this.store = store;
     Map<Set<DomainName>, ZoneView> views = new LinkedHashMap<>();
     Function<Set<DomainName>, ZoneView> create =
-        hidden ->
-            new ZoneView(views.size(), store, new HiddenRecords(new TreeSet<>(hidden), catalog));
+        hidden -> new ZoneView(views.size(), store, hidden, catalog, parentRecords);
     views.computeIfAbsent(privateZones.networks().keySet(), create);
     byClient =
         new AddressRanges<>(
@@ -36,7 +39,7 @@ public final class ZoneViews {
 
   /// One view with all zones, for a server without private ones.
   public static ZoneViews single(Supplier<Zones> store) {
-    return new ZoneViews(store, PrivateZones.NONE, Optional.empty());
+    return new ZoneViews(store, PrivateZones.NONE, Optional.empty(), () -> ParentRecords.PUBLISH);
   }
 
   /// The current zones, including all private ones.

@@ -13,6 +13,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneView;
 import dev.holdfast.dns.view.ZoneViews;
@@ -89,7 +90,9 @@ class PrivateZonesTest {
           .with(child)
           .with(zone("corp.example.", "db A 10.0.0.1\nopen NS ns.test.\n"))
           .with(zone("lab.", "db A 10.1.0.1\n"));
-  private final ZoneViews views = new ZoneViews(() -> zones, PRIVATE, Optional.empty());
+  private volatile ParentRecords parentRecords = ParentRecords.PUBLISH;
+  private final ZoneViews views =
+      new ZoneViews(() -> zones, PRIVATE, Optional.empty(), () -> parentRecords);
   @AutoClose private final DnsServer server = start(views, Proxied.LOOPBACK);
   private final Proxied inside = new Proxied(server, "10.1.2.3");
   private final Proxied outside = new Proxied(server, "192.0.2.9");
@@ -283,7 +286,9 @@ class PrivateZonesTest {
     server.reconfigure(ZoneViews.single(() -> zones), Proxied.LOOPBACK);
     assertThat(addresses(outside, "db.lab.")).containsExactly("10.1.0.1");
 
-    server.reconfigure(new ZoneViews(() -> zones, PRIVATE, Optional.empty()), Proxied.LOOPBACK);
+    server.reconfigure(
+        new ZoneViews(() -> zones, PRIVATE, Optional.empty(), () -> parentRecords),
+        Proxied.LOOPBACK);
 
     assertThat(addresses(inside, "db.lab.")).containsExactly("10.1.0.1");
     assertThat(addresses(outside, "db.lab.")).isEmpty();
@@ -331,6 +336,49 @@ class PrivateZonesTest {
 
     assertThat(addresses(outside, "new.corp.example.")).isEmpty();
     assertThat(views.all().getFirst().exposedNames()).hasToString("[ns.corp.example.]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void hiddenParentRecordsLeaveNoTrace(boolean isSigned) throws IOException {
+    parentRecords = ParentRecords.HIDE;
+    Signing signing = SigningServer.signing(Algorithm.ED25519, 1, false);
+    UnaryOperator<Zone> sign = zone -> isSigned ? SigningServer.signed(zone, signing) : zone;
+    Zone parent = zone("example.", PUBLIC + DELEGATION + "db.corp A 10.0.0.7\n");
+    publish(sign.apply(withAlias(parent, "open.corp", "db.lab.")));
+    String outsideOfCorp = PUBLIC.replaceAll("(?m)^\\S*corp .*\n", "");
+    Zones without = Zones.NONE.with(child).with(sign.apply(zone("example.", outsideOfCorp)));
+
+    try (DnsServer other = start(ZoneViews.single(() -> without), List.of())) {
+      for (Message query : queries()) {
+        assertThat(outside.overTcp(query))
+            .hasToString(DnsClient.overTcp(other.addresses().getFirst(), query).toString());
+      }
+    }
+    assertThat(views.all().getFirst().exposedNames()).isEmpty();
+    assertThat(views.all().getFirst().hiddenAliases()).isEmpty();
+  }
+
+  @Test
+  void incrementalTransfersHaveNoHiddenParentRecords() throws IOException {
+    parentRecords = ParentRecords.HIDE;
+    publish(zone("example.", PUBLIC));
+
+    put("_acme-challenge.db.corp.example.", RecordType.TXT, "next");
+
+    assertThat(changesSince(1)).contains("stays").doesNotContain("token", "next");
+  }
+
+  @Test
+  void cachedAnswersFollowTheRuleForParentRecordsWithoutAChangeOfTheZones() throws IOException {
+    publish(zone("example.", PUBLIC));
+    assertThat(addresses(outside, "corp.example.")).containsExactly("192.0.2.3");
+
+    parentRecords = ParentRecords.HIDE;
+    assertThat(addresses(outside, "corp.example.")).isEmpty();
+
+    parentRecords = ParentRecords.PUBLISH;
+    assertThat(addresses(outside, "corp.example.")).containsExactly("192.0.2.3");
   }
 
   private String changesSince(int serial) throws IOException {

@@ -8,6 +8,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.protocol.delta.ZonesDelta;
@@ -67,7 +68,7 @@ public final class SigningServer implements AutoCloseable {
             DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .transfers(transfers)
                 .build(),
-            new ZoneViews(() -> zones, privateZones, Optional.empty()),
+            new ZoneViews(() -> zones, privateZones, Optional.empty(), () -> ParentRecords.PUBLISH),
             AnswerPolicy.ALWAYS,
             TsigKeys.NONE,
             signer,

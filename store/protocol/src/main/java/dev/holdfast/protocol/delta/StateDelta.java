@@ -98,7 +98,8 @@ public final class StateDelta {
                 var lastGeneration,
                 var floor,
                 var lastOverride,
-                var lastBackup),
+                var lastBackup,
+                var keepsParentRecordsHidden),
             Zones(_, _, _, _, var deletedZones),
             var plans,
             var targets,
@@ -115,7 +116,8 @@ public final class StateDelta {
             var rejections))) {
       throw new IllegalStateException("a state lacks its counters, zones or access");
     }
-    if (rules != after.rules() && !rules.equals(after.rules())) {
+    if ((rules != after.rules() && !rules.equals(after.rules()))
+        || keepsParentRecordsHidden != after.counters().keepsParentRecordsHidden()) {
       changes.add(new RulesChanged(rules, after.rules()));
     }
     if (plans != after.plans()) {

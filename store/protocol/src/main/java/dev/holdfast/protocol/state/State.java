@@ -99,6 +99,18 @@ public record State(
     return feature.isIn(rules.format());
   }
 
+  /// Whether a private zone also hides the records that a parent zone has at and below its name,
+  /// unless a node's configuration decides otherwise.
+  ///
+  /// Release 0.4.0 hides those records and release 0.5.0 publishes them, so a cluster keeps the
+  /// behaviour of the format from which it upgrades. Every new cluster begins in the oldest format,
+  /// which no release has as its own, and may accept writes before its leader has raised that.
+  public boolean hidesParentRecords() {
+    return has(Feature.PUBLIC_PARENT_RECORDS)
+        ? counters.keepsParentRecordsHidden()
+        : rules.format() > Formats.OLDEST;
+  }
+
   /// The endpoint whose record set of `type` is named by `owner`: see [Zones#endpointOf].
   public DomainName endpointOf(DomainName owner, RecordType type) {
     return has(Feature.ZONE_CUTS) ? zones.endpointOf(owner, type) : owner;

@@ -86,7 +86,8 @@ sealed interface StateRecord {
       long nextSequence,
       long lastAudit,
       boolean accessEnabled,
-      @Since(Feature.BACKUPS) Optional<SavedBackup> lastBackup)
+      @Since(Feature.BACKUPS) Optional<SavedBackup> lastBackup,
+      @Since(Feature.HIDDEN_PARENT_RECORDS) boolean keepsParentRecordsHidden)
       implements StateRecord {
 
     static Totals of(State state) {
@@ -99,7 +100,8 @@ sealed interface StateRecord {
           state.requests().nextSequence(),
           state.audit().last(),
           state.access().enabled(),
-          state.counters().lastBackup());
+          state.counters().lastBackup(),
+          state.counters().keepsParentRecordsHidden());
     }
   }
 

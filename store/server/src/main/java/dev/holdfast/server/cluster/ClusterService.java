@@ -5,6 +5,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
@@ -126,8 +127,11 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
         || Permissions.mayRead(state, CallerInterceptor.name(), Area.store())) {
       node.privateZones().addTo(status);
       node.config().addTo(status);
-      node.clients()
-          .get()
+      DnsClients clients = node.clients().get();
+      if (!clients.privateZones().networks().isEmpty()) {
+        status.setHidesParentRecords(clients.parentRecords(state) == ParentRecords.HIDE);
+      }
+      clients
           .internalNetworks()
           .networks()
           .forEach(it -> status.addInternalNetworks(it.toString()));

@@ -1,7 +1,9 @@
 package dev.holdfast.server.config;
 
 import dev.holdfast.dns.subnet.InternalNetworks;
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.dns.view.PrivateZones;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
@@ -11,11 +13,15 @@ import java.util.stream.Collectors;
 
 /// How a node identifies its DNS clients, and which zones and variants they get.
 ///
+/// @param parentRecords empty if the store decides
 /// @param proxies the senders that use the PROXY protocol
 public record DnsClients(
-    PrivateZones privateZones, List<Network> proxies, InternalNetworks internalNetworks) {
+    PrivateZones privateZones,
+    Optional<ParentRecords> parentRecords,
+    List<Network> proxies,
+    InternalNetworks internalNetworks) {
   public static final DnsClients UNRESTRICTED =
-      new DnsClients(PrivateZones.NONE, List.of(), InternalNetworks.NONE);
+      new DnsClients(PrivateZones.NONE, Optional.empty(), List.of(), InternalNetworks.NONE);
 
   /// One entry of `dns.private_zones`.
   record PrivateZone(DomainName apex, List<Network> networks) {}
@@ -29,8 +35,14 @@ public record DnsClients(
                         PrivateZone::apex,
                         Collectors.flatMapping(
                             it -> it.networks().stream(), Collectors.toList())))),
+        values.find(Keys.DNS_PARENT_RECORDS),
         values.find(Keys.DNS_PROXIES).orElse(List.of()),
         new InternalNetworks(values.find(Keys.DNS_INTERNAL_NETWORKS).orElse(List.of())));
+  }
+
+  /// The choice that is in force with `state`.
+  public ParentRecords parentRecords(State state) {
+    return parentRecords.orElse(ParentRecords.of(state));
   }
 
   /// Reports the settings that contradict the private zones, or that trust every sender.

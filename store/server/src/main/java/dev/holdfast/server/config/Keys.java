@@ -1,5 +1,6 @@
 package dev.holdfast.server.config;
 
+import dev.holdfast.dns.view.ParentRecords;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import java.net.URI;
@@ -285,6 +286,11 @@ final class Keys {
           "dns.private_zones",
           ValueTypes.list(ValueTypes.PRIVATE_ZONE),
           "The [private zones](../tasks/split-horizon.md#make-a-zone-private), each with the networks of its clients (split-horizon DNS). For all other clients, the zone does not exist. List the same zones on all nodes.");
+  static final Key<ParentRecords> DNS_PARENT_RECORDS =
+      reloadable(
+          "dns.parent_records",
+          ValueTypes.choice(ParentRecords.class),
+          "Whether outsiders get the [records that a parent zone has](../tasks/split-horizon.md#public-records-at-the-same-names) at and below the name of a private zone. Without this key, a cluster that was upgraded directly from release 0.4.0 or earlier hides them, and all others publish them. It must be the same on all nodes.");
   static final Key<List<Network>> DNS_INTERNAL_NETWORKS =
       reloadable(
           "dns.internal_networks",

@@ -44,14 +44,14 @@ public final class Explanation {
 
   /// Explains the present answer.
   public ExplainResponse.Builder ofPresent() {
-    Route route = Route.of(state.zones(), query.visible(state.zones()), query, this::isReadable);
+    Route route = Route.of(state.zones(), query.visible(state), query, this::isReadable);
     Set<String> nextSteps = new LinkedHashSet<>();
     ExplainResponse.Builder response =
         describe(
             route,
             nextSteps,
             (hop, findings) -> {
-              new HorizonFacts(state.zones(), query, hop, findings).add();
+              new HorizonFacts(state, query, hop, findings).add();
               new HealthFacts(state, query, hop, findings).add();
               new HoldFacts(state, caller, hop, findings).add();
               new EditFacts(state, hop, findings).add();

@@ -3,21 +3,23 @@ package dev.holdfast.server.explain;
 import dev.holdfast.dns.lookup.NameMatch;
 import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.dns.view.ParentRecords;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.Zones;
 
 /// The facts that follow from the node's private zones and internal networks. They name no network
 /// of these settings, which only a reader of the whole store may learn.
-record HorizonFacts(Zones zones, Query query, Route.Hop hop, FactCollector findings) {
+record HorizonFacts(State state, Query query, Route.Hop hop, FactCollector findings) {
 
   void add() {
     if (hop.leg() == Route.Leg.ALIAS) {
       return;
     }
-    zones
+    state
+        .zones()
         .enclosing(hop.visit().name())
         .map(Zone::name)
         .filter(query.settings().privateZones().networks()::containsKey)
@@ -27,9 +29,20 @@ record HorizonFacts(Zones zones, Query query, Route.Hop hop, FactCollector findi
           Kind.PRIVATE,
           "The %s records are hidden from this client, because they would reveal a private zone"
               .formatted(TypeText.print(hop.type())));
+      if (isHiddenParentRecord()) {
+        findings.next(
+            "To publish all records that parent zones have below private zones, except delegations and glue, set dns.parent_records to publish on all nodes");
+      }
     } else if (hop.variant(query) > 0) {
       addVariant(hop.set().orElseThrow(), hop.variant(query));
     }
+  }
+
+  private boolean isHiddenParentRecord() {
+    return query.settings().parentRecords(state) == ParentRecords.HIDE
+        && query.settings().privateZones().apexes().stream()
+            .filter(query::isHiddenFromClient)
+            .anyMatch(apex -> apex.isWithin(hop.apex()) && hop.visit().name().isWithin(apex));
   }
 
   private boolean isUnanswered() {

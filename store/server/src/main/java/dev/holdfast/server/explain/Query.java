@@ -6,6 +6,7 @@ import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
@@ -58,8 +59,13 @@ public record Query(
   }
 
   /// The zones as the client gets them.
-  Zones visible(Zones store) {
-    return client.map(it -> settings.privateZones().visibleTo(it.base(), store)).orElse(store);
+  Zones visible(State state) {
+    return client
+        .map(it ->
+            settings
+                .privateZones()
+                .visibleTo(it.base(), state.zones(), settings.parentRecords(state)))
+        .orElse(state.zones());
   }
 
   boolean isHiddenFromClient(DomainName apex) {

@@ -22,6 +22,7 @@ final class PrivateZoneConcerns {
         nodes.stream().flatMap(it -> it.getPrivateZonesList().stream()).collect(Collectors.toSet());
     for (StatusResponse node : nodes) {
       addMissingNetworks(node, nodes, concerns);
+      addPublishedParentRecords(node, nodes, concerns);
       for (String warning : node.getPrivateZoneWarningsList()) {
         concerns
             .add(
@@ -44,6 +45,23 @@ final class PrivateZoneConcerns {
             .setNextStep(
                 "List the same zones in dns.private_zones on all nodes, and reload the changed nodes.");
       }
+    }
+  }
+
+  private static void addPublishedParentRecords(
+      StatusResponse node, List<StatusResponse> nodes, Concerns concerns) {
+    if (node.hasHidesParentRecords()
+        && !node.getHidesParentRecords()
+        && nodes.stream().anyMatch(StatusResponse::getHidesParentRecords)) {
+      concerns
+          .add(
+              ConcernKind.CONCERN_KIND_NODE,
+              Severity.SEVERITY_WARNING,
+              "Parent records are public at " + node.getNodeId())
+          .setCause(
+              "Only other nodes hide the records that a parent zone has at and below the name of a private zone.")
+          .setNextStep(
+              "Give dns.parent_records the same value on all nodes, and reload the changed nodes.");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.holdfast.server.reload;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.view.ZoneViews;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.zone.Zones;
@@ -11,16 +12,23 @@ import java.util.function.Supplier;
 /// The views of the zones that follow from a node's private zones, renewed when a reload changes
 /// those.
 public final class ClientViews implements Supplier<ZoneViews> {
+  private final Supplier<State> state;
   private final Supplier<Zones> zones;
   private final ZoneHistory history;
   private final Runnable renewCatalog;
   private DnsClients clients;
   private volatile ZoneViews views;
 
+  /// @param state from which `zones` come
   /// @param renewCatalog raises the serial of the catalog zone, whose entries depend on the view
   public ClientViews(
-      NodeConfig config, Supplier<Zones> zones, ZoneHistory history, Runnable renewCatalog) {
+      NodeConfig config,
+      Supplier<State> state,
+      Supplier<Zones> zones,
+      ZoneHistory history,
+      Runnable renewCatalog) {
     this.renewCatalog = renewCatalog;
+    this.state = state;
     this.zones = zones;
     this.history = history;
     this.clients = config.dns().clients();
@@ -28,8 +36,12 @@ public final class ClientViews implements Supplier<ZoneViews> {
   }
 
   private ZoneViews create(NodeConfig config) {
+    DnsClients settings = config.dns().clients();
     return new ZoneViews(
-        zones, config.dns().clients().privateZones(), config.dns().transfers().catalog());
+        zones,
+        settings.privateZones(),
+        config.dns().transfers().catalog(),
+        () -> settings.parentRecords(state.get()));
   }
 
   @Override
@@ -44,7 +56,9 @@ public final class ClientViews implements Supplier<ZoneViews> {
     if (next.equals(clients)) {
       return;
     }
-    boolean needsNewViews = !next.privateZones().equals(clients.privateZones());
+    boolean needsNewViews =
+        !next.privateZones().equals(clients.privateZones())
+            || !next.parentRecords().equals(clients.parentRecords());
     if (needsNewViews) {
       ZoneViews renewed = create(config);
       // The first read of a view may scan whole zones, for which no query should have to wait.

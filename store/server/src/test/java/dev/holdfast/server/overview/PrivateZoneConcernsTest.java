@@ -31,6 +31,22 @@ class PrivateZoneConcernsTest {
   }
 
   @Test
+  void reportsTheNodeThatPublishesParentRecordsButNotOneOfAnEarlierRelease() {
+    Concerns concerns = new Concerns();
+
+    PrivateZoneConcerns.add(
+        new MemberReports(new TreeMap<>())
+            .with(node("n1", "corp.").toBuilder().setHidesParentRecords(true).build())
+            .with(node("n2", "corp.").toBuilder().setHidesParentRecords(false).build())
+            .with(node("n3", "corp.")),
+        concerns);
+
+    assertThat(concerns.listed())
+        .extracting(it -> it.getTitle())
+        .containsExactly("Parent records are public at n2");
+  }
+
+  @Test
   void reportsTheNodeThatLacksAnInternalNetwork() {
     Concerns concerns = new Concerns();
     StatusResponse complete = node("n1").toBuilder().addInternalNetworks("10.0.0.0/8").build();
