@@ -118,7 +118,7 @@ class ManyZonesIT {
     Cli refused = SharedNode.run("zone", "import", file, "--replace");
 
     assertThat(refused.exitCode()).isEqualTo(1);
-    assertThat(refused.err()).contains("www.emptied.test.", "with --override --reason TEXT");
+    assertThat(refused.err()).contains("www.emptied.test.", "with --grant-override --reason TEXT");
     assertThat(live("emptied.test.")).contains("www 300 IN A 192.0.2.2");
   }
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class OverrideCommandsIT {
 
-  private static final String REPEAT = "repeat the command with --override --reason TEXT";
+  private static final String REPEAT = "repeat the command with --grant-override --reason TEXT";
   private static final String TIME = "until (\\S+ )?\\d\\d:\\d\\d UTC";
   private static final AtomicInteger TESTS = new AtomicInteger();
 
@@ -37,24 +39,71 @@ class OverrideCommandsIT {
     assertThat(refused("records delete www.ZONE"))
         .contains("(never-empty)", "(max-removal)", "(velocity)")
         .containsOnlyOnce(REPEAT);
-    assertThat(refused("records delete www.ZONE --dry-run")).contains("--override --reason TEXT");
+    assertThat(refused("records delete www.ZONE --dry-run"))
+        .contains("--grant-override --reason TEXT");
+    assertThat(run("records delete www.ZONE --grant-override").exitCode()).isEqualTo(2);
     assertThat(run("records delete www.ZONE --override").exitCode()).isEqualTo(2);
-    assertThat(run("records delete www.ZONE --dry-run --override --reason x").exitCode())
+    assertThat(run("records delete www.ZONE --grant-override --override 1 --reason x").exitCode())
+        .isEqualTo(2);
+    assertThat(run("records delete www.ZONE --dry-run --grant-override --reason x").exitCode())
         .isEqualTo(2);
     assertThat(done("records list --zone ZONE").out()).contains("192.0.2.1");
 
-    assertThat(done("records delete www.ZONE --override --reason closed").err())
-        .contains("has lifted max-removal, never-empty, velocity at www." + zone);
+    assertThat(done("records delete www.ZONE --grant-override --reason closed").err())
+        .contains("has lifted max-removal, never-empty, velocity at www." + zone)
+        .doesNotContain("Warning");
 
     assertThat(done("records list --zone ZONE").out()).doesNotContain("192.0.2.1");
     assertThat(done("override list").out()).doesNotContain(zone);
   }
 
   @Test
+  void aBareOverrideOptionGrantsWithOneWarningThatStaysOutOfTheJson() {
+    Cli run = done("records delete --override www.ZONE --reason closed --output json");
+
+    assertThat(run.err()).containsOnlyOnce("Warning: --override without an id is deprecated");
+    assertThat(run.out()).startsWith("{").doesNotContain("deprecated");
+    assertThat(done("records list --zone ZONE").out()).doesNotContain("192.0.2.1");
+  }
+
+  @Test
+  void anEmptyIdGrantsNothingAndChangesNothing() {
+    for (String command :
+        List.of("records delete www.ZONE", "records put www.ZONE 60 TXT a", "zone delete ZONE")) {
+      for (String id : List.of("", " ", "\n", ",", ",1")) {
+        assertUsageError("--override ", command + " --reason x --override", id);
+        assertUsageError("--override ", command + " --reason x", "--override=" + id);
+      }
+    }
+    assertUsageError("--override is empty", "plan enact 1 --override", "");
+
+    assertThat(done("records list --zone ZONE").out()).contains("192.0.2.1").doesNotContain("TXT");
+    assertThat(done("override list").out()).doesNotContain(zone);
+  }
+
+  @Test
+  void anEmptyFilterDoesNotWidenAChange() {
+    assertUsageError("TYPE is empty", "records delete --grant-override --reason x www.ZONE", "");
+    assertUsageError("--type is empty", "plan rollback www.ZONE --reason x --type", "");
+    assertUsageError("--name is empty", "guards set ZONE --clear --name", "");
+
+    assertThat(refused("records delete www.ZONE")).contains("(max-removal)");
+  }
+
+  private void assertUsageError(String message, String line, String lastArgument) {
+    Cli run =
+        SharedNode.run(
+            Stream.concat(Stream.of(line.replace("ZONE", zone).split(" ")), Stream.of(lastArgument))
+                .toArray(String[]::new));
+    assertThat(run.exitCode()).as(run.toString()).isEqualTo(2);
+    assertThat(run.err()).contains(message);
+  }
+
+  @Test
   void aRefusalThatNoOverrideLiftsGetsNeitherAnOverrideNorAdvice() {
     done("freeze --zone ZONE --reason maintenance");
 
-    assertThat(refused("records put www.ZONE 60 A 192.0.2.9 --override --reason moved"))
+    assertThat(refused("records put www.ZONE 60 A 192.0.2.9 --grant-override --reason moved"))
         .contains("frozen")
         .doesNotContain(REPEAT);
     assertThat(done("override list").out()).doesNotContain(zone);
@@ -71,7 +120,7 @@ class OverrideCommandsIT {
     String emptying = "zone import %s --replace".formatted(zoneFile(""));
     assertThat(refused(emptying)).contains("more refusals", REPEAT);
 
-    assertThat(done(emptying + " --override --reason closed").err()).contains("at 51 names");
+    assertThat(done(emptying + " --grant-override --reason closed").err()).contains("at 51 names");
 
     assertThat(done("records list --zone ZONE").out()).doesNotContain("192.0.2.");
     assertThat(done("override list").out()).doesNotContain(zone);

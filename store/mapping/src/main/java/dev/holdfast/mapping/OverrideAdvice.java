@@ -13,11 +13,11 @@ public final class OverrideAdvice {
 
   /// For a direct write that a `holdfast` command has sent.
   public static final String FOR_COMMAND =
-      "To allow it, repeat the command with --override --reason TEXT.";
+      "To allow it, repeat the command with --grant-override --reason TEXT.";
 
   /// For the preview of such a write.
   public static final String FOR_DRY_RUN =
-      "To allow it, run the command with --override --reason TEXT in place of --dry-run.";
+      "To allow it, run the command with --grant-override --reason TEXT in place of --dry-run.";
 
   /// For the preview of files, which have no generation yet.
   public static final String FOR_FILES =

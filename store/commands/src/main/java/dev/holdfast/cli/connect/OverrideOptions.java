@@ -10,6 +10,7 @@ public final class OverrideOptions {
   @Option(
       names = "--override",
       split = ",",
+      preprocessor = OverrideIds.class,
       paramLabel = "ID",
       description =
           "The ids of overrides that permit this change to break a guard, separated by"

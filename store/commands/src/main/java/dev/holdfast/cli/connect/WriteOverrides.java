@@ -16,6 +16,7 @@ import dev.holdfast.v1.NeededOverride;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RevokeOverrideRequest;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// The option `--override` of a direct write. With ids, the write brings those overrides. Without
-/// any, the command grants the override that the write turns out to need.
+/// The overrides of a direct write. With `--override`, the write brings existing overrides. With
+/// `--grant-override`, the command grants the override that the write turns out to need.
 ///
 /// The command sends the write as it is. If guards refuse it, the command grants one ordinary
 /// override for exactly those guards and names, and sends the write again. A refusal can hide
@@ -37,6 +38,7 @@ import picocli.CommandLine.Spec;
 public final class WriteOverrides {
 
   private static final String OPTION = "--override";
+  private static final String GRANT_OPTION = "--grant-override";
 
   /// Long enough to send a large import.
   private static final Duration VALIDITY = Duration.ofMinutes(10);
@@ -52,15 +54,29 @@ public final class WriteOverrides {
       arity = "0..1",
       split = ",",
       paramLabel = "ID",
+      preprocessor = OverrideIds.class,
       description =
-          "Make the change even if guards refuse it. Without an ID, the command grants one override"
-              + " for the guards and names that refuse, which needs --reason and the role operator."
-              + " Otherwise give the ids that 'holdfast override grant' has printed, separated by"
-              + " commas.")
+          "The ids of overrides that permit this change to break a guard, separated by commas."
+              + " 'holdfast override grant' creates an override and prints its id. Without an ID,"
+              + " the option is a deprecated form of --grant-override.")
   private List<Long> ids = new ArrayList<>();
 
-  private boolean grants() {
+  @Option(
+      names = GRANT_OPTION,
+      description =
+          "Make the change even if guards refuse it. The command grants one override for the guards"
+              + " and names that refuse, which needs --reason and the role operator.")
+  private boolean isGrantAsked;
+
+  private boolean hasWarned;
+
+  /// Whether `--override` was given without an id, which is how release 0.5.0 asks for a grant.
+  private boolean isBare() {
     return ids.isEmpty() && command.commandLine().getParseResult().hasMatchedOption(OPTION);
+  }
+
+  private boolean grants() {
+    return isGrantAsked || isBare();
   }
 
   /// The ids that were given.
@@ -68,15 +84,37 @@ public final class WriteOverrides {
     return ids;
   }
 
-  /// Refuses options with which no override can be granted.
+  /// Refuses options with which no override can be granted, and warns of a bare `--override`.
   public void check(RequestHeader header, boolean isDryRun) {
-    if (grants() && isDryRun) {
-      throw CommandException.usage(
-          "--dry-run grants no override. Leave --override out to see the refusals, or give it an id.");
+    if (!grants()) {
+      return;
     }
-    if (grants() && header.getReason().isBlank()) {
+    if (!ids.isEmpty()) {
       throw CommandException.usage(
-          "--override without an id needs --reason, which the store keeps with the override.");
+          "--grant-override grants a new override, and --override uses existing ones. Give only one of them.");
+    }
+    String given = isGrantAsked ? GRANT_OPTION : "--override without an id";
+    if (isDryRun) {
+      throw CommandException.usage(
+          "--dry-run grants no override. Leave out %s to see the refusals, or pass an existing override with --override ID."
+              .formatted(given));
+    }
+    if (header.getReason().isBlank()) {
+      throw CommandException.usage(
+          "%s needs --reason, which the store keeps with the override.".formatted(given));
+    }
+    if (isBare()) {
+      warnOnce();
+    }
+  }
+
+  private synchronized void warnOnce() {
+    if (!hasWarned) {
+      hasWarned = true;
+      PrintWriter err = command.commandLine().getErr();
+      err.println(
+          "Warning: --override without an id is deprecated. It lifts every guard that refuses this change. Write --grant-override if you mean that.");
+      err.flush();
     }
   }
 
@@ -142,7 +180,7 @@ public final class WriteOverrides {
         } catch (OutcomeUnknownException unknown) {
           override.ifPresent(id ->
               console.note(
-                  "The write was sent with override %d. To retry it, give --override %1$d."
+                  "The write was sent with override %d. To retry it, give --override %1$d in place of --grant-override."
                       .formatted(id)));
           throw unknown;
         } catch (HoldfastException | CommandException failed) {

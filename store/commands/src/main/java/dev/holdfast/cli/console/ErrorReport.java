@@ -26,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -118,13 +117,10 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
     return text + leftOut(refused.totalCount() - refused.refusals().size());
   }
 
-  /// Only direct writes take `--override` without an id. The refusal of a plan has its command in
-  /// its own message.
+  /// Only direct writes take `--grant-override`. The refusal of a plan has its command in its own
+  /// message.
   private static String pastGuards(RefusedException refused, CommandSpec command) {
-    boolean canGrant =
-        Optional.ofNullable(command.findOption("--override"))
-            .filter(option -> option.arity().min() == 0)
-            .isPresent();
+    boolean canGrant = command.optionsMap().containsKey("--grant-override");
     return canGrant && OverrideAdvice.needed(refused.refusals()).isPresent()
         ? "\n" + OverrideAdvice.FOR_COMMAND
         : "";

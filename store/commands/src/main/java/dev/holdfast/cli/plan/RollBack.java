@@ -7,6 +7,7 @@ import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Filters;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.translation.FreezeText;
@@ -79,7 +80,7 @@ public final class RollBack extends ClusterCommand {
       names = "--type",
       paramLabel = "TYPE",
       description = "Roll back only the record sets of this type, such as A. Default: all types.")
-  private String type = "";
+  private Optional<String> type = Optional.empty();
 
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private WriteOverrides overrides = new WriteOverrides();
@@ -92,7 +93,7 @@ public final class RollBack extends ClusterCommand {
         RollBackRequest.newBuilder()
             .setHeader(change.headerOfAct())
             .addAllEndpoints(selection.names)
-            .setType(type)
+            .setType(Filters.value("--type", type))
             .setLeaveUnfrozen(leaveUnfrozen)
             .addAllOverrideIds(overrides.ids());
     selection.plan.ifPresent(request::setAllOfPlan);

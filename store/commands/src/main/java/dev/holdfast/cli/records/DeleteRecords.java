@@ -7,12 +7,14 @@ import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Filters;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteRecordSetsResponse;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.RecordSetKey;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,11 +25,11 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes one record set of a name or, without TYPE, all of its record sets.",
       "The guard never-empty refuses to delete a name's last addresses or its last"
-          + " record set. TXT records do not count. To delete them anyway, add --override and --reason."
+          + " record set. TXT records do not count. To delete them anyway, add --grant-override and --reason."
     },
     footer = {
       "  holdfast records delete api.eu.example. TXT",
-      "  holdfast records delete api.eu.example. --override --reason 'service shut down'"
+      "  holdfast records delete api.eu.example. --grant-override --reason 'service shut down'"
     })
 final class DeleteRecords extends ClusterCommand {
 
@@ -39,7 +41,7 @@ final class DeleteRecords extends ClusterCommand {
       arity = "0..1",
       paramLabel = "TYPE",
       description = "The type of the record set, such as A, AAAA or TXT. Default: all types.")
-  private String type = "";
+  private Optional<String> type = Optional.empty();
 
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -52,7 +54,7 @@ final class DeleteRecords extends ClusterCommand {
     DeleteRecordSetsRequest request =
         DeleteRecordSetsRequest.newBuilder()
             .setHeader(change.headerOfAct())
-            .addKeys(RecordSetKey.newBuilder().setName(name).setType(type))
+            .addKeys(RecordSetKey.newBuilder().setName(name).setType(Filters.value("TYPE", type)))
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();

@@ -17,11 +17,11 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes a zone with all its names, its guards and its rollout policy.",
       "If the zone still has records, the guard zone-not-empty refuses, and signed-zone does if the nodes sign it."
-          + " To delete it anyway, add --override and --reason."
+          + " To delete it anyway, add --grant-override and --reason."
     },
     footer = {
       "  holdfast zone delete eu.example.",
-      "  holdfast zone delete eu.example. --override --reason 'region closed'"
+      "  holdfast zone delete eu.example. --grant-override --reason 'region closed'"
     })
 final class DeleteZone extends ClusterCommand {
 
