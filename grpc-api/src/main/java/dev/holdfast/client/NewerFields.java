@@ -66,6 +66,8 @@ final class NewerFields {
           field("GrantOverrideRequest.plan", 9),
           field("GuardSettings.max_endpoints_changed_floor", 9),
           field("BackendCheck.probe", 9),
+          field("PreviewActionRequest.assumed_override", 10),
+          field("PreviewedImport.assumed_override", 10),
           field("DrainRequest.force", 7),
           field("ListBackendsRequest.zone", 7),
           field("PlannedEndpoint.definition", 7),

@@ -198,6 +198,7 @@ class ConsoleIT {
       assertThat(page.locator("dialog")).containsText("never-empty");
       assertThat(page.locator("dialog .go")).hasCount(0);
       page.getByLabel("Override ids").fill(Long.toString(data.grantOverride("never-empty", name)));
+      assertThat(page.locator("dialog .go")).hasText("Roll back");
       assertThat(page.locator("dialog .removed")).hasText("− A 60 192.0.2.8");
       confirm(page, "Roll back");
       assertThat(region(page, "Answers now")).not().containsText("192.0.2.8");

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.RequestOptions;
@@ -26,7 +27,9 @@ import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GrantRoleRequest;
+import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.VersionOffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -277,8 +280,7 @@ class RecordsIT {
     assertThat(rows()).hasCount(1);
 
     press(page, "Roll back");
-    submit(page, "Grant the override");
-    confirm(page, "Delete");
+    confirm(page, "Override and delete");
     assertThat(records("_xmpp." + WORK)).isEmpty();
   }
 
@@ -350,6 +352,70 @@ class RecordsIT {
     assertThat(records("taken-too." + WORK)).containsExactly("TXT 60 \"two\"");
   }
 
+  private static List<GrantedOverride> overridesAt(String name) {
+    return admin.overrides().list().filter(it -> it.getEndpointsList().contains(name)).toList();
+  }
+
+  @Test
+  void leavesNoOverrideIfTheChangeIsRefusedAfterAll() {
+    String name = "overtaken." + WORK;
+    data.put(name, "192.0.2.1");
+    openWork("overtaken");
+    press(page, "Delete " + name);
+    assertThat(dialog().locator(".removed")).hasText("− A 60 192.0.2.1");
+    page.route(
+        "**/DeleteRecordSets",
+        route -> {
+          assertThat(overridesAt(name)).hasSize(1);
+          data.put(name, "192.0.2.2");
+          route.resume();
+        });
+
+    page.waitForResponse("**/RevokeOverride", () -> submit(page, "Override and delete"));
+
+    assertThat(overridesAt(name)).isEmpty();
+    assertThat(records(name)).containsExactly("A 60 192.0.2.2");
+  }
+
+  @Test
+  void aLostRequestLeavesNoOverrideAndCanBeSentAgain() {
+    String name = "lost." + WORK;
+    data.put(name, "192.0.2.1");
+    openWork("lost");
+    press(page, "Delete " + name);
+    page.route("**/DeleteRecordSets", Route::abort, new Page.RouteOptions().setTimes(1));
+
+    submit(page, "Override and delete");
+    assertThat(dialog()).containsText("The change may have been made");
+    assertThat(overridesAt(name)).isEmpty();
+
+    confirm(page, "Override and delete");
+    assertThat(records(name)).isEmpty();
+    assertThat(overridesAt(name)).isEmpty();
+  }
+
+  @Test
+  void grantsNoOverrideIfTheGuardNoLongerRefuses() {
+    String name = "relaxed." + WORK;
+    data.put(name, "192.0.2.1");
+    SetGuardsRequest.Builder guards = SetGuardsRequest.newBuilder().setZone(WORK).setEndpoint(name);
+    guards.getHeaderBuilder().setReason("a test needs it");
+    guards.getSettingsBuilder().getTtlRangeBuilder().setMaxSeconds(100);
+    admin.guards().set(guards.build());
+    openWork("relaxed");
+    press(page, "Edit " + name);
+    field("TTL").fill("200");
+    press(page, "Preview");
+    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("ttl-range");
+    guards.getSettingsBuilder().getTtlRangeBuilder().setMaxSeconds(300);
+    admin.guards().set(guards.build());
+
+    confirm(page, "Override and save");
+
+    assertThat(records(name)).containsExactly("A 200 192.0.2.1");
+    assertThat(overridesAt(name)).isEmpty();
+  }
+
   @Test
   void offersTheOverrideOfAGuardAndThenTheRollback() {
     String name = "guarded." + WORK;
@@ -360,13 +426,12 @@ class RecordsIT {
     assertThat(dialog().locator(".go")).hasCount(0);
     inspectLayouts(page, "record-guard");
 
-    submit(page, "Grant the override");
     assertThat(dialog().locator(".removed")).hasText("− A 60 192.0.2.1");
     assertThat(records(name)).isNotEmpty();
-    confirm(page, "Delete");
+    assertThat(overridesAt(name)).isEmpty();
+    confirm(page, "Override and delete");
     assertThat(rows()).hasCount(0);
-    assertThat(admin.overrides().list().filter(it -> it.getEndpointsList().contains(name)))
-        .isEmpty();
+    assertThat(overridesAt(name)).isEmpty();
 
     press(page, "Roll back");
     confirm(page, "Roll back");
@@ -519,10 +584,10 @@ class RecordsIT {
     field("Text of the zone file").fill(exported.replace("A 192.0.2.30", "TXT gone"));
     press(page, "Preview");
     assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("never-empty");
-    submit(page, "Grant the override");
     assertThat(dialog().locator(".removed")).hasText("− A 300 192.0.2.30");
+    assertThat(overridesAt("www.moved.example.")).isEmpty();
     inspectLayouts(page, "import-preview");
-    confirm(page, "Import");
+    confirm(page, "Override and import");
     assertThat(row("gone")).hasCount(1);
     press(page, "Roll back");
     confirm(page, "Roll back");

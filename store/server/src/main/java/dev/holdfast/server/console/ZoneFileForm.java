@@ -94,8 +94,6 @@ final class ZoneFileForm {
             .setZone(file.apex().toString())
             .setSoa(SoaMessages.message(file.soa()))
             .setSerial((int) file.serial())
-            .addAllOverrideIds(
-                Field.of("overrideIds").each(input.texts("overrideIds"), ZoneFileForm::id))
             .build();
     ImportZoneRequest request = bare.toBuilder().addAllEndpoints(difference.endpoints()).build();
     // The HTTP port takes JSON of twice the size of a request.
@@ -112,7 +110,7 @@ final class ZoneFileForm {
               PlanServiceGrpc.getPreviewPlanMethod(),
               PreviewPlanRequest.newBuilder()
                   .addAllEndpoints(request.getEndpointsList())
-                  .setZoneImport(PreviewedImport.newBuilder().setRequest(bare))
+                  .setZoneImport(previewedImport(bare, input))
                   .build(),
               caller.shown());
     }
@@ -120,12 +118,16 @@ final class ZoneFileForm {
         "request", request, "warnings", lines(read.remarks()), "difference", difference.json());
   }
 
-  private static long id(Field field, String text) {
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException _) {
-      throw field.invalid("is not the id of an override");
+  /// The page gives `rules` and `endpoints` if the import is to be tried with such an override.
+  private static PreviewedImport previewedImport(ImportZoneRequest request, FormInput input) {
+    PreviewedImport.Builder previewed = PreviewedImport.newBuilder().setRequest(request);
+    if (!input.texts("rules").isEmpty()) {
+      previewed
+          .getAssumedOverrideBuilder()
+          .addAllRules(input.texts("rules"))
+          .addAllEndpoints(input.texts("endpoints"));
     }
+    return previewed.build();
   }
 
   private static List<?> lines(List<Problem> problems) {

@@ -29,6 +29,7 @@ import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.server.zone.RecordSetService;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.PreviewActionResponse;
 import dev.holdfast.v1.PreviewRollBackResponse;
 import dev.holdfast.v1.ReadOptions;
@@ -45,10 +46,19 @@ import java.util.stream.Stream;
 public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders headers) {
   private static final int REFUSALS_LISTED = 20;
 
-  public PreviewActionResponse of(OperatorAction action) {
+  public PreviewActionResponse of(PreviewActionRequest request) {
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
-    AppliedCommand act =
-        tried(ActionCommands.of(action, moment.state()), moment.state(), moment.now());
+    if (!request.hasAssumedOverride()) {
+      return of(request.getAction(), moment.state(), moment);
+    }
+    AssumedOverride assumed =
+        AssumedOverride.in(
+            moment.state(), request.getAssumedOverride(), moment.now(), headers.of(moment));
+    return of(assumed.namedIn(request.getAction()), assumed.state(), moment);
+  }
+
+  private PreviewActionResponse of(OperatorAction action, State state, ReadState moment) {
+    AppliedCommand act = tried(ActionCommands.of(action, state), state, moment.now());
     var response =
         PreviewActionResponse.newBuilder()
             .setHeader(headers.of(moment))

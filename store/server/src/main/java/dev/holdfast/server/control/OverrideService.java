@@ -26,6 +26,7 @@ import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.ListOverridesRequest;
 import dev.holdfast.v1.ListOverridesResponse;
+import dev.holdfast.v1.NeededOverride;
 import dev.holdfast.v1.OverrideServiceGrpc;
 import dev.holdfast.v1.RevokeOverrideRequest;
 import dev.holdfast.v1.RevokeOverrideResponse;
@@ -180,7 +181,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
     // Planners may put each name into a plan of its own.
     int usual = request.getForEnactors() && plan == 0 ? request.getEndpointsCount() : 1;
     return new Command.GrantOverride(
-        rules(request.getRulesList()),
+        rules(Field.of("rules"), request.getRulesList()),
         Names.readDistinct(Field.of("endpoints"), request.getEndpointsList(), 1),
         request.getWithoutEnd()
             ? dev.holdfast.protocol.state.Limits.WITHOUT_END
@@ -194,8 +195,18 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
         plan);
   }
 
-  private static List<String> rules(List<String> rules) {
-    Field field = Field.of("rules");
+  /// The grant for the field `assumed_override` of a preview.
+  static Command.GrantOverride forOneChange(NeededOverride needed) {
+    return new Command.GrantOverride(
+        rules(Field.of("assumed_override.rules"), needed.getRulesList()),
+        Names.readDistinct(Field.of("assumed_override.endpoints"), needed.getEndpointsList(), 1),
+        Limits.OVERRIDE_LIFE_MAX,
+        1,
+        false,
+        0);
+  }
+
+  private static List<String> rules(Field field, List<String> rules) {
     field.count(rules.size(), 1, Limits.RULES_PER_OVERRIDE, "rules");
     for (int i = 0; i < rules.size(); i++) {
       if (!Guards.LIFTABLE.contains(rules.get(i))) {

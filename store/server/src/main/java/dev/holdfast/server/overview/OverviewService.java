@@ -104,7 +104,7 @@ public final class OverviewService extends OverviewServiceGrpc.OverviewServiceIm
   @Override
   public void previewAction(
       PreviewActionRequest request, StreamObserver<PreviewActionResponse> observer) {
-    observer.onNext(previews.of(request.getAction()));
+    observer.onNext(previews.of(request));
     observer.onCompleted();
   }
 

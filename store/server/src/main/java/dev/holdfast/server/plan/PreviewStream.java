@@ -18,6 +18,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.ResponseStream;
+import dev.holdfast.server.control.AssumedOverride;
 import dev.holdfast.server.planner.PreviewedVersions;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
@@ -32,6 +33,7 @@ import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.PreviewedFiles;
 import dev.holdfast.v1.PreviewedImport;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.ResponseHeader;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -163,7 +165,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     }
     State state = moment.state().at(moment.now());
     if (zoneImport.isPresent()) {
-      new ImportPreview(state, headers.of(moment)).check(zoneImport.get(), endpoints.values());
+      checkImport(zoneImport.get(), state, headers.of(moment));
       out.send(part.setHeader(headers.of(moment)).setImportAccepted(true).build());
       return;
     }
@@ -214,6 +216,19 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
       }
     }
     out.send(part.build());
+  }
+
+  private void checkImport(PreviewedImport previewed, State state, ResponseHeader header) {
+    if (!previewed.hasAssumedOverride()) {
+      new ImportPreview(state, header).check(previewed, endpoints.values());
+      return;
+    }
+    AssumedOverride assumed =
+        AssumedOverride.in(state, previewed.getAssumedOverride(), state.clock(), header);
+    new ImportPreview(assumed.state(), header)
+        .check(
+            previewed.toBuilder().setRequest(assumed.namedIn(previewed.getRequest())).build(),
+            endpoints.values());
   }
 
   private void addEndpoints(

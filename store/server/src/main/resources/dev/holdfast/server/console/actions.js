@@ -2,7 +2,7 @@
 import { ApiError, call, change } from './api.js';
 import { offer } from './dialog.js';
 import { changesNothing, effect } from './effect.js';
-import { refusedStep } from './override.js';
+import { previewPastGuards } from './override.js';
 import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
 const { div, input, label, option, p, select } = tags;
 
@@ -43,14 +43,14 @@ async function obstacles(_, { networks, force }) {
   ];
 }
 
-const overrideField = ({ overrideIds = [] }, { refusals = [] }) => (overrideIds.length > 0 || refusals.some(({ neededOverride }) => neededOverride))
+const overrideField = ({ overrideIds = [] }, isGuarded) => (overrideIds.length > 0 || isGuarded)
   && label({}, 'Override ids ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off', placeholder: 'if one is granted', defaultValue: overrideIds.join(' ') }));
 
 const chosenOverrides = ({ overrides }) => ({ overrideIds: overrides?.value.match(/\d+/g) || [] });
 
-const rollBackFields = (request, preview, types = []) => [
+const rollBackFields = (request, isGuarded, types = []) => [
   types.length > 1 && label({}, 'Record sets ', select({ name: 'type' }, option({ value: '' }, 'all'), types.map(type => option({}, type)))),
-  overrideField(request, preview),
+  overrideField(request, isGuarded),
   label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !request.leaveUnfrozen }), ' Also freeze the restored names against all plans'),
 ];
 
@@ -102,21 +102,20 @@ export async function prepare(action, extras = {}) {
   const { types, intro, overtaken, back, undo } = extras;
   const [[name, request]] = Object.entries(action);
   const { title, method, subject, more, fields, chosen } = ACTIONS[name];
-  const preview = await call('OverviewService/PreviewAction', { action });
-  if (overtaken && (lacksPrecondition(preview) || failsComparison(preview))) {
+  const { tried, notice, overrides, send: sendPastGuards } = await previewPastGuards(
+    assumedOverride => call('OverviewService/PreviewAction', { action, assumedOverride }), { mayOverride: Boolean(chosen) });
+  if (overtaken && (lacksPrecondition(tried) || failsComparison(tried))) {
     return overtaken();
   }
-  const { header, refusals } = preview;
   const again = changes => prepare({ [name]: { ...request, ...changes } }, extras);
-  const step = refusals
-    ? await refusedStep(refusals, chosen && (id => again({ overrideIds: [...request.overrideIds || [], id] })))
-    : { preview: [effect(header), await more?.(preview, request)], run: !changesNothing(header) && (reason => send(method, request, reason)) };
+  const naming = ids => (ids.length > 0 ? { ...request, overrideIds: [...request.overrideIds || [], ...ids] } : request);
   return {
-    ...step,
     title,
     subject: subject(request),
-    preview: [intro, step.preview],
-    fields: fields?.(request, preview, types),
+    preview: [intro, notice, sendPastGuards && [effect(tried.header), await more?.(tried, request)]],
+    overrides,
+    run: sendPastGuards && !changesNothing(tried.header) && (reason => sendPastGuards(reason, ids => send(method, naming(ids), reason))),
+    fields: fields?.(request, Boolean(overrides || tried.refusals?.some(({ neededOverride }) => neededOverride)), types),
     revise: chosen && (form => again(chosen(form))),
     recover: error => lacksPrecondition(error) && overtaken?.(),
     back,

@@ -75,6 +75,7 @@ export async function change(method, request, reason) {
   } catch (error) {
     if (UNKNOWN_OUTCOME.includes(error.code)) {
       unknown.set(content, requestId);
+      error.mayBeMade = true;
       error.message += ' The change may have been made. Sending it again from this dialog makes it at most once.';
     }
     throw error;

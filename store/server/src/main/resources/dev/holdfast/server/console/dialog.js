@@ -20,6 +20,13 @@ export const offer = (text, prepare, set, attributes = {}) => button({
 
 const heading = ({ title, subject }) => (subject ? `${title} ${subject}` : title);
 
+function submitText({ title, next, overrides }) {
+  if (next) {
+    return 'Preview';
+  }
+  return overrides ? `Override and ${title.toLowerCase()}` : title;
+}
+
 // The button of a change can be far below the place of its result.
 const reveal = element => {
   element?.scrollIntoView({ block: 'nearest' });
@@ -51,12 +58,12 @@ function focusStep() {
 //   revise(fields)    returns the action with a new preview, if the fields alter the change
 //   next(fields)      returns the next action, if this one needs input before its preview
 //   back()            returns the action before this one
-//   grant(reason)     grants the override that the change needs, and returns the next action
 //   run(reason, fields)  makes the change
+//   overrides         true if `run` also grants an override
 //   recover(error)    returns the action with which to go on after `run` has failed, if there is one
 //   result(response)  replaces the effect as the outcome
 //   undo(response)    returns a function that prepares the rollback, if there is one
-// An action without `next`, `grant` and `run` is refused or would change nothing. `done` is called after the change.
+// An action without `next` and `run` is refused or would change nothing. `done` is called after the change.
 export function confirmation({ action, actionError, busy }, set, done = () => {}) {
   if (!action) {
     return null;
@@ -71,7 +78,7 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
   const revise = async ({ target }) => {
     const own = ++requests;
     set({ busy: true, actionError: null });
-    const revised = await action.revise(target.form.elements).catch(error => ({ ...action, preview: problem(error), run: undefined, grant: undefined }));
+    const revised = await action.revise(target.form.elements).catch(error => ({ ...action, preview: problem(error), run: undefined }));
     if (own === requests) {
       set({ action: revised, busy: false });
     }
@@ -106,8 +113,8 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
   const submit = event => {
     event.preventDefault();
     const fields = event.target.elements;
-    if (!busy && (action.next || action.grant || action.run)) {
-      advance(async () => (action.next ? action.next(fields) : action.grant ? action.grant(reason.trim()) : run(fields)));
+    if (!busy && (action.next || action.run)) {
+      advance(async () => (action.next ? action.next(fields) : run(fields)));
     }
   };
   const placesProblems = typeof action.fields === 'function';
@@ -117,14 +124,13 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
       h2({}, heading(action)),
       action.preview && div({ class: 'preview', tabindex: 0 }, action.preview),
       div({ onInput: action.revise && revise }, placesProblems ? action.fields(problems || {}) : action.fields),
-      (action.run || action.grant) && label({}, 'Reason ', input({
+      action.run && label({}, 'Reason ', input({
         name: 'reason', class: 'long', required: true, maxlength: 500, autocomplete: 'off', autofocus: true, value: reason,
         onInput: event => { reason = event.target.value; },
       })),
       !problems && problem(actionError),
       div({ class: 'actions' },
-        (action.run || action.next) && button({ class: 'go', disabled: busy }, action.next ? 'Preview' : action.title),
-        action.grant && button({ class: 'risky', disabled: busy }, 'Grant the override'),
+        (action.run || action.next) && button({ class: action.overrides ? 'risky' : 'go', disabled: busy }, submitText(action)),
         action.back && button({ type: 'button', disabled: busy, onClick: () => advance(async () => action.back()) }, 'Back'),
         button({ type: 'button', onClick: close }, 'Cancel'))));
 }

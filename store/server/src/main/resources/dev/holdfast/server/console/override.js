@@ -1,11 +1,15 @@
-// Grants overrides: in advance for one name, or for the change that a guard has just refused.
+// Grants overrides: in advance for one name, or together with a change that guards refuse.
 import { change, readForm } from './api.js';
-import { problem, tags } from './parts.js';
+import { counted, problem, tags } from './parts.js';
 const { div, input, label, li, option, p, select, ul } = tags;
 
 const OVERRIDABLE = ['never-empty', 'min-addresses', 'max-removal', 'velocity', 'ttl-range', 'families', 'allowed-networks'];
 const HOUR = 3600;
-const MINUTES_FOR_ONE_CHANGE = 10;
+const REFUSALS_SHOWN = 20;
+const NAMES_SHOWN = 10;
+
+// The change follows its override at once. If the page is closed between the two, nothing else ends the override.
+const VALIDITY_FOR_ONE_CHANGE = '30s';
 
 export const override = (name, guards) => {
   const rules = guards.filter(guard => OVERRIDABLE.includes(guard.rule));
@@ -24,31 +28,81 @@ export const override = (name, guards) => {
   };
 };
 
-// The `preview` of a refused action, and its `grant` if an override lifts all refusals and the user may grant it. `retry(id)`
-// prepares the action again with that override.
-export async function refusedStep(refusals, retry) {
-  const error = { message: refusals[0].message, refusals };
-  if (!retry || !refusals.every(({ neededOverride }) => neededOverride)) {
-    return { preview: problem(error) };
+const neededBy = refusals => Object.fromEntries(['rules', 'endpoints'].map(field =>
+  [field, [...new Set(refusals.flatMap(({ neededOverride }) => neededOverride[field]))]]));
+
+const sizeOf = ({ rules, endpoints }) => rules.length + endpoints.length;
+
+const refusalsOf = (refusals, options) => problem({ message: refusals[0].message, refusals: refusals.slice(0, REFUSALS_SHOWN) }, options);
+
+// Previews a change, if necessary with the override that it needs. The node only assumes that override, so nothing is granted yet.
+// `tryWith(assumedOverride)` returns a preview, which has `refusals` if the change is refused. The result has:
+//   tried     the last preview
+//   notice    what stands above it: the refusals, and the override that lifts them
+//   overrides true if the change needs an override
+//   send(reason, sendWith)  makes the change by `sendWith(overrideIds)`, unless it is refused
+export async function previewPastGuards(tryWith, { mayOverride = true } = {}) {
+  let lifted = [];
+  let tried = await tryWith(undefined);
+  // One refusal can hide others, so the override grows until the change passes.
+  while (tried.refusals) {
+    const all = [...lifted, ...tried.refusals];
+    if (!mayOverride || !tried.refusals.every(({ neededOverride }) => neededOverride) || sizeOf(neededBy(all)) === sizeOf(neededBy(lifted))) {
+      return { tried, notice: refusalsOf(tried.refusals) };
+    }
+    const { endpoints } = neededBy(tried.refusals);
+    const { changeable } = await readForm('controls', { names: endpoints });
+    const others = endpoints.filter(name => !changeable.includes(name));
+    if (others.length > 0) {
+      return { tried, notice: [refusalsOf(all), p({}, `Only an operator of ${others.join(', ')} may grant this override.`)] };
+    }
+    lifted = all;
+    tried = await tryWith(neededBy(lifted));
   }
-  const needed = field => [...new Set(refusals.flatMap(({ neededOverride }) => neededOverride[field]))];
-  const [rules, endpoints] = [needed('rules'), needed('endpoints')];
-  const { changeable } = await readForm('controls', { names: endpoints });
-  const others = endpoints.filter(name => !changeable.includes(name));
-  if (others.length > 0) {
-    return { preview: [problem(error), p({}, `Only an operator of ${others.join(', ')} may grant this override.`)] };
+  if (lifted.length === 0) {
+    return { tried, send: (_, sendWith) => sendWith([]) };
   }
-  // If the new preview fails, a second attempt must not grant a second override.
-  let granted;
+  const { rules, endpoints } = neededBy(lifted);
   return {
-    preview: [
-      problem(error, { offersOverride: true }),
-      p({}, `You may override ${rules.join(', ')} at ${endpoints.join(', ')} for one change within ${MINUTES_FOR_ONE_CHANGE} minutes. `,
-        'The audit log records the override with your reason. You see the preview before anything changes.'),
+    tried,
+    notice: [
+      refusalsOf(lifted, { offersOverride: true }),
+      p({}, `You may override ${rules.join(', ')} at ${endpoints.length > NAMES_SHOWN ? counted(endpoints.length, 'name') : endpoints.join(', ')} `,
+        'for the following change. The audit log records the override with your reason.'),
     ],
-    grant: async reason => {
-      granted ||= await change('OverrideService/GrantOverride', { rules, endpoints, expiresIn: `${MINUTES_FOR_ONE_CHANGE * 60}s`, uses: 1 }, reason);
-      return retry(granted.override.id);
-    },
+    overrides: true,
+    send: senderWith({ rules, endpoints }, tryWith),
+  };
+}
+
+// Returns the function that grants the override and makes the change. It leaves no override that another change could use.
+function senderWith(needed, tryWith) {
+  // The override of an attempt whose outcome is unknown. Only the same request again finds out that outcome.
+  let uncertain;
+  return async (reason, sendWith) => {
+    if (uncertain) {
+      try {
+        return await sendWith([uncertain]);
+      } catch (error) {
+        if (error.refusals.length === 0) {
+          throw error;
+        }
+        uncertain = undefined;
+      }
+    }
+    // A change that no guard refuses any more would not use up its override.
+    if (!(await tryWith(undefined)).refusals) {
+      return sendWith([]);
+    }
+    const { override: { id } } = await change('OverrideService/GrantOverride', { ...needed, expiresIn: VALIDITY_FOR_ONE_CHANGE, uses: 1 }, reason);
+    try {
+      return await sendWith([id]);
+    } catch (error) {
+      uncertain = error.mayBeMade ? id : undefined;
+      await change('OverrideService/RevokeOverride', { id }, 'its change has failed').catch(() => {
+        error.message += ` Override ${id} could not be revoked, and expires within ${VALIDITY_FOR_ONE_CHANGE}.`;
+      });
+      throw error;
+    }
   };
 }

@@ -2,7 +2,7 @@
 import { prepare } from './actions.js';
 import { change, readForm } from './api.js';
 import { textField } from './fields.js';
-import { refusedStep } from './override.js';
+import { previewPastGuards } from './override.js';
 import { counted, cut, difference, grid, records, tags, zoneLink } from './parts.js';
 const { button, div, input, label, p } = tags;
 
@@ -78,16 +78,13 @@ function importPreview({ request, warnings, difference: { isAny, changesSoa, liv
   ];
 }
 
-async function tryImport(draft, overrideIds = []) {
+async function tryImport(draft) {
   const back = () => importStep(draft);
-  let read;
-  try {
-    read = await readForm('zone-file', { zone: draft.zone, file: await base64(draft.file || new Blob([draft.text || ''])), overrideIds });
-  } catch (error) {
-    if (!error.refusals?.length) {
-      throw error;
-    }
-    return { title: 'Import', subject: draft.zone, back, ...await refusedStep(error.refusals, id => tryImport(draft, [...overrideIds, id])) };
+  const form = { zone: draft.zone, file: await base64(draft.file || new Blob([draft.text || ''])) };
+  const { tried: read, notice, overrides, send } = await previewPastGuards(assumedOverride => readForm('zone-file', { ...form, ...assumedOverride })
+    .catch(error => (error.refusals?.length ? { refusals: error.refusals } : Promise.reject(error))));
+  if (!send) {
+    return { title: 'Import', subject: draft.zone, back, preview: notice };
   }
   if (read.errors) {
     return importStep(draft, read);
@@ -97,9 +94,10 @@ async function tryImport(draft, overrideIds = []) {
     title: 'Import',
     subject: request.zone,
     wide: true,
-    preview: importPreview(read),
+    preview: [notice, importPreview(read)],
+    overrides,
     back,
-    run: isAny && (reason => change('ZoneService/ImportZone', request, reason)),
+    run: isAny && (reason => send(reason, overrideIds => change('ZoneService/ImportZone', { ...request, overrideIds }, reason))),
     result: result(({ enactedCount = 0 }) => `The import has written ${counted(enactedCount, 'name')}.`),
     undo: ({ generation }) => liveSoa && replaced > 0 && (() => prepare({ rollBack: { allOfPlan: generation, leaveUnfrozen: true } })),
   };
