@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -20,6 +21,11 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
       IntStream.rangeClosed(2, 8)
           .mapToObj(groups -> Pattern.compile("(^|:)0(:0){%d}(:|$)".formatted(groups - 1)))
           .toList();
+
+  /// An IPv4 address of fewer than four numbers.
+  private static final Pattern SHORT_FORM = Pattern.compile("[0-9]+(\\.[0-9]+){0,2}");
+
+  private static final Pattern LEADING_ZERO = Pattern.compile("([0-9.]*\\.)?0[0-9][0-9.]*");
 
   /// The networks of RFC 1918, RFC 6598 and RFC 4193, which the Internet does not route.
   private static final List<Network> PRIVATE =
@@ -43,9 +49,28 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
     }
     if (!base.equals(masked(base, prefixBits))) {
       throw new IllegalArgumentException(
-          "%s has bits set behind its prefix; write %s"
-              .formatted(text(base, prefixBits), text(masked(base, prefixBits), prefixBits)));
+          "%s has bits set behind its prefix; %s"
+              .formatted(text(base, prefixBits), hostBitsAdvice(base, prefixBits)));
     }
+  }
+
+  /// Networks grant access, so the advice must not widen one. Either the address or the prefix
+  /// length is mistyped, and clearing the bits would turn `172.16.0.0/8` into the public
+  /// `172.0.0.0/8`. That is offered only for what looks like the address of an interface, such as
+  /// `192.0.2.1/24`: a host in a network that is private, or no larger than one LAN.
+  private static String hostBitsAdvice(Rdata address, int prefixBits) {
+    String correct = "correct the address or the prefix length";
+    if (address.octetAt(address.length() - 1) == 0) {
+      return correct;
+    }
+    Network whole = around(address, prefixBits);
+    String alone = text(address, 8 * address.length()) + " for this address alone";
+    boolean isPlausible =
+        prefixBits >= (address.length() == 4 ? 24 : 64)
+            || PRIVATE.stream().anyMatch(it -> it.prefixBits <= prefixBits && it.holds(address));
+    return isPlausible
+        ? "write %s for the whole network, or %s".formatted(whole, alone)
+        : "%s, or write %s".formatted(correct, alone);
   }
 
   /// The network written in `text`: an address, and a prefix length after a slash.
@@ -58,9 +83,7 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
           "'%s' is no network; it needs a prefix length, as in 192.0.2.0/24".formatted(text));
     }
     try {
-      return new Network(
-          Rdata.of(InetAddress.ofLiteral(text.substring(0, slash)).getAddress()),
-          Integer.parseInt(text.substring(slash + 1)));
+      return read(text.substring(0, slash), Integer.parseInt(text.substring(slash + 1)));
     } catch (NumberFormatException notANumber) {
       throw new IllegalArgumentException(
           "'%s' is no network; after the slash stands the length of its prefix in bits"
@@ -70,6 +93,43 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
       throw new IllegalArgumentException(
           "'%s' is no network: %s".formatted(text, problem.getMessage()), problem);
     }
+  }
+
+  /// Java reads a leading zero as decimal, and other programs as octal. Java also takes the last
+  /// number of a short form for the lowest bits, so that `172.16` is `172.0.0.16`, while BIND
+  /// appends zeros. Advice for such a text must not rest on Java's reading.
+  private static Network read(String written, int prefixBits) {
+    Rdata address = literal(written);
+    boolean hasHostBits = !address.equals(masked(address, prefixBits));
+    if (hasHostBits && prefixBits >= 0 && LEADING_ZERO.matcher(written).matches()) {
+      throw new IllegalArgumentException(
+          "it has bits set behind its prefix, and a leading zero, which some programs read as"
+              + " octal; write four decimal numbers without leading zeros");
+    }
+    if (SHORT_FORM.matcher(written).matches() && prefixBits >= 0 && prefixBits < 32) {
+      Optional<Network> ofBind = withZerosAppended(written, prefixBits);
+      if (hasHostBits || ofBind.filter(it -> !it.base.equals(address)).isPresent()) {
+        throw new IllegalArgumentException(
+            "write all four numbers of its address"
+                + ofBind.map(it -> ", as in " + it).orElse(", and check the prefix length"));
+      }
+    }
+    return new Network(address, prefixBits);
+  }
+
+  /// The network that BIND takes a short form for; empty if that is none.
+  private static Optional<Network> withZerosAppended(String shortForm, int prefixBits) {
+    String[] numbers = shortForm.split("\\.", -1);
+    if (Stream.of(numbers).anyMatch(number -> Long.parseLong(number) > 0xff)) {
+      return Optional.empty();
+    }
+    Rdata address = literal(shortForm + ".0".repeat(4 - numbers.length));
+    Network network = around(address, prefixBits);
+    return Optional.of(network).filter(it -> it.base.equals(address));
+  }
+
+  private static Rdata literal(String address) {
+    return Rdata.of(InetAddress.ofLiteral(address).getAddress());
   }
 
   /// Whether a value of an A or AAAA record is a private address, such as 10.0.0.1.

@@ -37,6 +37,8 @@ class DnsClientsTest {
         "dns.private_zones | corp.example.= | needs a zone and its networks",
         "dns.private_zones | corp.example.=10.0.0.0/8, fd00::/8 | with spaces between the networks",
         "dns.private_zones | corp.example.=10.0.0.1/8 | write 10.0.0.0/8",
+        "dns.private_zones | corp.example.=172.16/12 | as in 172.16.0.0/12",
+        "dns.transfer_to | 192.168.1/24 | as in 192.168.1.0/24",
         "dns.transfer_to | corp.example.=127.0.0.3/32 | outside the networks of the private zone",
         "dns.notify | corp.example.=127.0.0.3:53 | outside the networks of the private zone",
         "dns.internal_networks | 10.0.0.1 | needs a prefix length",
