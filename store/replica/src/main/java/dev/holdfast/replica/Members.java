@@ -3,6 +3,7 @@ package dev.holdfast.replica;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.membership.Progress;
+import dev.holdfast.replica.membership.RemovedNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,9 @@ public interface Members {
 
   /// The members as this node knows them.
   Configuration configuration();
+
+  /// The nodes whose removal is committed, as far as this node knows.
+  RemovedNodes removed();
 
   /// How far the other members have come; known at the leader, empty elsewhere.
   List<Progress> progress();

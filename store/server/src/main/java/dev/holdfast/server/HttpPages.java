@@ -2,6 +2,7 @@ package dev.holdfast.server;
 
 import dev.holdfast.server.call.AccessInterceptor;
 import dev.holdfast.server.call.Authentication;
+import dev.holdfast.server.call.Identity;
 import dev.holdfast.server.http.HttpCaller;
 import dev.holdfast.server.http.Page;
 import dev.holdfast.server.metrics.Metrics;
@@ -45,11 +46,9 @@ final class HttpPages {
 
     private static final String STATUS = ClusterServiceGrpc.getStatusMethod().getFullMethodName();
 
-    private static final Page UNKNOWN_CALLER =
-        Page.text(
-            401,
-            "This page needs a role: present a client certificate, or a token as"
-                + " 'Authorization: Bearer TOKEN'");
+    private static final String NEEDS_ROLE =
+        "This page needs a role: present a client certificate, or a token as"
+            + " 'Authorization: Bearer TOKEN'";
 
     private final Authentication authentication;
     private final AccessInterceptor gate;
@@ -61,22 +60,28 @@ final class HttpPages {
 
     /// The response for a caller that may not see a page; empty if it may.
     Optional<Page> refusal(HttpCaller visitor) {
+      Identity caller;
       try {
-        gate.admit(
+        caller =
             authentication.identify(
                 new Authentication.Shown(
                     visitor.session(),
                     visitor.from(),
                     visitor.authorization(),
                     Optional.empty(),
-                    false)),
-            STATUS);
+                    false));
+      } catch (StatusRuntimeException invalid) {
+        return Optional.of(
+            Page.text(401, invalid.getStatus().getDescription() + ". " + NEEDS_ROLE));
+      }
+      try {
+        gate.admit(caller, STATUS);
         return Optional.empty();
       } catch (StatusRuntimeException refused) {
         return Optional.of(
             refused.getStatus().getCode() == Status.Code.PERMISSION_DENIED
                 ? Page.text(403, refused.getStatus().getDescription())
-                : UNKNOWN_CALLER);
+                : Page.text(401, NEEDS_ROLE));
       }
     }
   }

@@ -543,6 +543,7 @@ public final class Node implements AutoCloseable {
     return new Authentication(
         nodeTls.tls(),
         config.cluster(),
+        replica.members().removed(),
         () -> replica.applied().state().access(),
         replica.clock(),
         callers);

@@ -5,6 +5,7 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.membership.Progress;
+import dev.holdfast.replica.membership.RemovedNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,11 @@ record FixedMembers(List<String> ids) implements Members {
     TreeMap<String, Member> voters = new TreeMap<>();
     ids.forEach(id -> voters.put(id, new Member(id, "", "", "", "")));
     return Configuration.of(voters);
+  }
+
+  @Override
+  public RemovedNodes removed() {
+    return new RemovedNodes();
   }
 
   @Override

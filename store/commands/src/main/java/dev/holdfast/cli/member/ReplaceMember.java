@@ -84,11 +84,7 @@ final class ReplaceMember extends MemberCommand {
           if (client.membership().members().getVersion() != seen.getVersion()) {
             continue;
           }
-          console.show(
-              seen,
-              () ->
-                  "%s has replaced %s.\n\n%s"
-                      .formatted(request.getNodeId(), old, MembersText.of(seen)));
+          show(console, replacement, seen);
           return;
         }
         case ADD -> {
@@ -100,14 +96,28 @@ final class ReplaceMember extends MemberCommand {
         case REMOVE -> {
           journal.await(client, console, seen, old, deadline);
           console.note("Removing %s.".formatted(old));
-          remove(client, seen);
+          // The client may know only the removed node, which cannot forward another call.
+          Membership after = remove(client, seen);
+          if (replacement.next(after) == Replacement.Step.DONE) {
+            show(console, replacement, after);
+            return;
+          }
         }
       }
     }
   }
 
-  private void remove(HoldfastClient client, Membership seen) {
-    client
+  private static void show(Console console, Replacement done, Membership members) {
+    console.show(
+        members,
+        () ->
+            "%s has replaced %s.\n\n%s"
+                .formatted(done.newcomer(), done.old(), MembersText.of(members)));
+  }
+
+  /// Returns the members, once they are committed.
+  private Membership remove(HoldfastClient client, Membership seen) {
+    return client
         .membership()
         .remove(
             RemoveMemberRequest.newBuilder()

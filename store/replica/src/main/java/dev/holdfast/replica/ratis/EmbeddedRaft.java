@@ -4,6 +4,7 @@ import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
+import dev.holdfast.replica.membership.RemovedNodes;
 import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.trace.ConsensusRecorder;
@@ -48,6 +49,7 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final RaftCallSerializer serializer = new RaftCallSerializer();
   private final RatisInternals internals = new RatisInternals();
   private final ConsensusObserver observer;
+  private final RemovedNodes removed = new RemovedNodes();
   private volatile RaftServer server;
   private volatile Optional<RaftServer.Division> division = Optional.empty();
   private Optional<LogSync> logSync = Optional.empty();
@@ -72,6 +74,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     this.commits = new CommitNotifier(config.node());
     this.portThreads = new RaftPortThreads(config.node());
     this.observer = new ConsensusObserver(config.node(), recorder, commits::lastViews);
+    removed.add(known);
   }
 
   /// Starts the server.
@@ -84,7 +87,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     }
     requireSpace();
     ProcessExits.keepToOurselves();
-    machine.report(observer);
+    machine.report(observer, removed);
     LogSync sync =
         new LogSync(directory, () -> division.map(RaftServer.Division::getRaftLog), halt);
     logSync = Optional.of(sync);
@@ -108,7 +111,8 @@ public final class EmbeddedRaft implements AutoCloseable {
             new TransitionVotes(
                 () -> division, internals, lostNothing, config.timing().electionMin()),
             removal,
-            loggedMembers));
+            loggedMembers,
+            new RaftPortLockout(config.cluster(), removed)));
     config
         .tls()
         .map(tls -> new GrpcTlsConfig(tls.key(), tls.trust(), true))
@@ -128,6 +132,8 @@ public final class EmbeddedRaft implements AutoCloseable {
     observer.watch(started);
     loggedMembers.watch(started);
     ProcessExits.start(server, RaftSettings.text(config.bound().getFirst()));
+    // The file with the known members may be missing or older than Raft's own.
+    removed.add(RaftPeers.irrevocable(started.getRaftConf()));
     PauseMonitor.stop(server);
     requireOwnAddress(started);
     division = Optional.of(started);
@@ -176,7 +182,7 @@ public final class EmbeddedRaft implements AutoCloseable {
 
   public RatisMembers members(Executor completions) {
     return new RatisMembers(
-        config, server, division.orElseThrow(), commits, internals, client, completions);
+        config, server, division.orElseThrow(), commits, internals, removed, client, completions);
   }
 
   /// The newest term this node knows; empty before it has started.

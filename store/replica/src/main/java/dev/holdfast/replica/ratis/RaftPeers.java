@@ -90,6 +90,17 @@ final class RaftPeers {
         raft.getCurrentPeers(RaftPeerRole.FOLLOWER), raft.getCurrentPeers(RaftPeerRole.LISTENER));
   }
 
+  /// The newest configuration in this node's log that no leader can take back. A change has two
+  /// entries, and a leader logs the second, which has only the new members, after the first is
+  /// committed.
+  static Configuration irrevocable(RaftConfiguration raft) {
+    return raft.getPreviousPeers().isEmpty()
+        ? configuration(raft)
+        : configuration(
+            raft.getPreviousPeers(RaftPeerRole.FOLLOWER),
+            raft.getPreviousPeers(RaftPeerRole.LISTENER));
+  }
+
   static Configuration configuration(Collection<RaftPeer> voters, Collection<RaftPeer> learners) {
     long version = 0;
     SortedSet<String> removed = new TreeSet<>();

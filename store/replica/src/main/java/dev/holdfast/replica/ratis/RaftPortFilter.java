@@ -45,6 +45,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final TransitionVotes votes;
   private final ConfirmedRemoval removal;
   private final LoggedMembers members;
+  private final RaftPortLockout lockout;
 
   /// @param portThreads the threads that serve the port
   /// @param furtherAddresses to listen at, because Ratis binds only one
@@ -58,6 +59,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param votes gives the votes that Ratis withholds during a change of the members
   /// @param removal keeps this node running until its removal is committed
   /// @param members keeps the members that Ratis uses equal to those in the log
+  /// @param lockout refuses removed nodes
   RaftPortFilter(
       RaftPortThreads portThreads,
       List<InetSocketAddress> furtherAddresses,
@@ -70,7 +72,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       ConsensusObserver observer,
       TransitionVotes votes,
       ConfirmedRemoval removal,
-      LoggedMembers members) {
+      LoggedMembers members,
+      RaftPortLockout lockout) {
     this.portThreads = portThreads;
     this.furtherAddresses = furtherAddresses;
     this.own = List.copyOf(own);
@@ -87,6 +90,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
     this.votes = votes;
     this.removal = removal;
     this.members = members;
+    this.lockout = lockout;
   }
 
   @Override
@@ -95,7 +99,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
     portThreads.serve(builder);
     furtherAddresses.forEach(builder::addListenAddress);
     own.forEach(builder::addService);
-    return builder.intercept(this);
+    // gRPC runs the interceptor that was added last first.
+    return builder.intercept(this).intercept(lockout);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.holdfast.replica.apply.Applier;
 import dev.holdfast.replica.apply.EntryOutcomes;
 import dev.holdfast.replica.apply.FailedEntryException;
 import dev.holdfast.replica.membership.Configuration;
+import dev.holdfast.replica.membership.RemovedNodes;
 import dev.holdfast.replica.snapshot.SnapshotTaker;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.MembersFile;
@@ -82,6 +83,7 @@ public final class RaftStateMachine extends BaseStateMachine {
   private volatile boolean closing;
   private DataApi logHooks;
   private ConsensusObserver observer;
+  private RemovedNodes removed;
 
   /// @param loaded the snapshot whose state `applier` starts from
   /// @param known the members this node begins with
@@ -111,8 +113,9 @@ public final class RaftStateMachine extends BaseStateMachine {
   // Starting and stopping.
 
   /// Called before Ratis starts.
-  void report(ConsensusObserver observer) {
+  void report(ConsensusObserver observer, RemovedNodes removed) {
     this.observer = observer;
+    this.removed = removed;
   }
 
   /// Called before Ratis starts.
@@ -281,6 +284,7 @@ public final class RaftStateMachine extends BaseStateMachine {
               ProtoUtils.toRaftPeers(configuration.getPeersList()),
               ProtoUtils.toRaftPeers(configuration.getListenersList()));
       members = addresses(agreed);
+      removed.add(agreed);
       try {
         directory.members().write(new MembersFile.Known(index, agreed));
       } catch (IOException e) {
@@ -374,8 +378,12 @@ public final class RaftStateMachine extends BaseStateMachine {
   }
 
   private RaftLog log() {
+    return division().getRaftLog();
+  }
+
+  private RaftServer.Division division() {
     try {
-      return getServer().join().getDivision(getGroupId()).getRaftLog();
+      return getServer().join().getDivision(getGroupId());
     } catch (IOException e) {
       throw new UncheckedIOException("the Raft server has no log", e);
     }
@@ -392,6 +400,8 @@ public final class RaftStateMachine extends BaseStateMachine {
   public void reinitialize() {
     try {
       Snapshot fetched = snapshotTaker.announce().orElseThrow();
+      // Ratis never reports a configuration that was in the log and is skipped with the snapshot.
+      removed.add(RaftPeers.irrevocable(division().getRaftConf()));
       if (fetched.at().index() != applier.applied().index()) {
         applier.install(fetched.at(), snapshots.content(fetched));
         applied.accept(fetched.at().index());

@@ -11,6 +11,7 @@ import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.membership.MembershipRefusedException;
 import dev.holdfast.replica.membership.MembershipRules;
 import dev.holdfast.replica.membership.Progress;
+import dev.holdfast.replica.membership.RemovedNodes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -51,6 +52,7 @@ public final class RatisMembers implements Members {
   private final RaftServer.Division division;
   private final CommitNotifier commits;
   private final RatisInternals internals;
+  private final RemovedNodes removed;
   private final ClientId client;
   private final Executor completions;
   private final AtomicLong calls = new AtomicLong();
@@ -67,6 +69,7 @@ public final class RatisMembers implements Members {
       RaftServer.Division division,
       CommitNotifier commits,
       RatisInternals internals,
+      RemovedNodes removed,
       ClientId client,
       Executor completions) {
     this.config = config;
@@ -74,6 +77,7 @@ public final class RatisMembers implements Members {
     this.division = division;
     this.commits = commits;
     this.internals = internals;
+    this.removed = removed;
     this.client = client;
     this.completions = completions;
   }
@@ -81,6 +85,11 @@ public final class RatisMembers implements Members {
   @Override
   public Configuration configuration() {
     return RaftPeers.configuration(division.getRaftConf());
+  }
+
+  @Override
+  public RemovedNodes removed() {
+    return removed;
   }
 
   @Override

@@ -32,6 +32,12 @@ public final class FirstStartCheck {
     config.members().forEach((id, member) -> others.put(id, member.raft()));
     others.remove(config.node());
     Map<String, Vitals> answers = caller.ask(others, 0);
+    if (caller.isLockedOut()) {
+      throw new StorageException(
+          ("node '%s' was removed from cluster '%s', and its id cannot be reused; give this node a"
+                  + " new id and a certificate for that id")
+              .formatted(config.node(), config.cluster()));
+    }
     List<String> peersThatKnow =
         answers.keySet().stream().filter(id -> hasRun(answers.get(id))).toList();
     if (!peersThatKnow.isEmpty()) {

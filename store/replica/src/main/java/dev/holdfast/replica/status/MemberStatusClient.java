@@ -1,5 +1,6 @@
 package dev.holdfast.replica.status;
 
+import dev.holdfast.contract.LogLimit;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.clock.WallTime;
@@ -28,6 +29,7 @@ import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ListenableF
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.slf4j.Logger;
@@ -50,6 +52,8 @@ public final class MemberStatusClient implements AutoCloseable {
   private final SeenDirectoryStates seen;
   private final Map<String, ManagedChannel> byAddress = new HashMap<>();
   private final Map<String, Integer> unanswered = new ConcurrentHashMap<>();
+  private final LogLimit refusalLog = LogLimit.oncePerMinute();
+  private volatile boolean lockedOut;
   private volatile Optional<Supplier<DirectoryState>> directory = Optional.empty();
   private volatile Consumer<Map<String, Vitals>> answered = _ -> {};
 
@@ -92,13 +96,18 @@ public final class MemberStatusClient implements AutoCloseable {
     nodes.forEach((node, address) -> calls.put(node, call(node, address, request.build())));
     Map<String, Vitals> answers = new TreeMap<>();
     calls.forEach((node, call) ->
-        answer(call)
+        answer(node, call)
             .filter(memberStatus -> memberStatus.getNode().equals(node))
             .ifPresent(memberStatus -> answers.put(node, memberStatus)));
     remember(answers.keySet());
     seen.keep();
     answered.accept(answers);
     return answers;
+  }
+
+  /// Whether a member has refused this node's certificate, because the cluster has removed its id.
+  boolean isLockedOut() {
+    return lockedOut;
   }
 
   private void remember(Set<String> running) {
@@ -174,10 +183,15 @@ public final class MemberStatusClient implements AutoCloseable {
     }
   }
 
-  private static Optional<Vitals> answer(Future<Vitals> call) {
+  private Optional<Vitals> answer(String node, Future<Vitals> call) {
     try {
       return Optional.of(call.get(2 * TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException | TimeoutException silent) {
+      Status status = Status.fromThrowable(silent);
+      if (status.getCode() == Status.Code.UNAUTHENTICATED) {
+        lockedOut = true;
+        refusalLog.log(_ -> LOG.warn("{} refuses this node: {}", node, status.getDescription()));
+      }
       return Optional.empty();
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.SessionServiceGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -15,6 +16,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,8 @@ import java.util.stream.Stream;
 public final class AccessInterceptor implements ServerInterceptor {
 
   private static final RequiredAccess OPEN_TO_ALL = new RequiredAccess.Nothing();
+  private static final String MULTIPLEXED =
+      SessionServiceGrpc.getExchangeMethod().getFullMethodName();
 
   private final Map<String, RequiredAccess> needs;
   private final Supplier<State> state;
@@ -152,6 +156,13 @@ public final class AccessInterceptor implements ServerInterceptor {
         rechecked.admit((Message) message);
         super.onMessage(message);
       }
+
+      /// gRPC runs a call with one request here, and the caller decides when that is.
+      @Override
+      public void onHalfClose() {
+        rechecked.refuseRemovedNode();
+        super.onHalfClose();
+      }
     };
   }
 
@@ -172,6 +183,7 @@ public final class AccessInterceptor implements ServerInterceptor {
   /// changed. A watch can stay open for months, and its caller may lose a role in that time.
   private final class RecheckedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Identity caller;
+    private final InetAddress from;
     private final String method;
     private volatile Optional<Message> request = Optional.empty();
     private final long checkedRevision;
@@ -180,13 +192,23 @@ public final class AccessInterceptor implements ServerInterceptor {
     RecheckedCall(ServerCall<Q, R> call, Identity caller, String method) {
       super(call);
       this.caller = caller;
+      this.from = CallerInterceptor.from(call.getAttributes());
       this.method = method;
       State now = state.get();
       this.checkedRevision = now.revision();
       this.checkedInputs = AccessInputs.of(now);
     }
 
+    /// A stream that carries other calls stays open for the results of those under way. Each
+    /// further call on it is refused by itself.
+    void refuseRemovedNode() {
+      if (!method.equals(MULTIPLEXED)) {
+        authentication.refuseRemovedNode(caller, from);
+      }
+    }
+
     void admit(Message message) {
+      refuseRemovedNode();
       AccessInterceptor.this.admit(caller, method, message);
       request = Optional.of(message);
     }
@@ -205,6 +227,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     /// later state than the one it was checked in, and a plan may have gained names by then.
     private void recheckRead() {
       if (readsWhatIsNamed(need(method)) && checkedRevision != state.get().revision()) {
+        refuseRemovedNode();
         request.ifPresent(message -> AccessInterceptor.this.admit(caller, method, message));
       }
     }
@@ -229,6 +252,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     }
 
     private void recheckStream() {
+      refuseRemovedNode();
       if (!authentication.isStillValid(caller)) {
         throw Authentication.unauthenticated(
             "The certificate or token that this stream was opened with has expired");

@@ -5,15 +5,18 @@ import dev.holdfast.access.Token;
 import dev.holdfast.contract.BearerToken;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.replica.membership.RemovedNodes;
 import dev.holdfast.tls.PeerNames;
 import dev.holdfast.tls.ReloadingTls;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +29,8 @@ import javax.net.ssl.SSLSession;
 ///
 /// A certificate takes precedence over a token. A node that forwards a call vouches for its caller
 /// with its own certificate. A name without proof is accepted only by a node without TLS, and while
-/// access control is enabled, only from the same machine.
+/// access control is enabled, only from the same machine. The certificate of a node that was
+/// removed from the cluster proves nothing, and vouches for nobody.
 public final class Authentication {
 
   /// Receives each certificate with which a caller has identified itself.
@@ -36,7 +40,10 @@ public final class Authentication {
 
   private static final String CHECKED = "holdfast.checked";
 
+  private static final Duration RETRY_AFTER = Duration.ofMillis(50);
+
   private final Optional<ReloadingTls> tls;
+  private final RemovedNodes removed;
   private final String cluster;
   private final Supplier<Access> access;
   private final StoreClock clock;
@@ -46,12 +53,14 @@ public final class Authentication {
   public Authentication(
       Optional<ReloadingTls> tls,
       String cluster,
+      RemovedNodes removed,
       Supplier<Access> access,
       StoreClock clock,
       CertificateLog callers) {
     this.callers = callers;
     this.tls = tls;
     this.cluster = cluster;
+    this.removed = removed;
     this.access = access;
     this.clock = clock;
   }
@@ -99,9 +108,13 @@ public final class Authentication {
   private Identity identify(X509Certificate certificate, Shown shown) {
     Optional<String> node = PeerNames.nodeOf(certificate, cluster);
     if (node.isPresent()) {
-      return shown.passedOn() && shown.caller().isPresent()
-          ? Identity.named(printable(shown.caller().get()))
-          : new Identity.Node(node.get());
+      Identity identity =
+          shown.passedOn() && shown.caller().isPresent()
+              ? new Identity.Named(
+                  printable(shown.caller().get()), Optional.empty(), Optional.empty(), node)
+              : new Identity.Node(node.get());
+      refuseRemovedNode(identity, shown.from());
+      return identity;
     }
     String name =
         PeerNames.callerOf(certificate)
@@ -111,7 +124,27 @@ public final class Authentication {
                         .formatted(certificate.getSubjectX500Principal().getName(), cluster)));
     callers.add(printable(name), certificate, clock.timeOfDay());
     return new Identity.Named(
-        name, Optional.of(certificate.getNotAfter().toInstant()), Optional.empty());
+        name,
+        Optional.of(certificate.getNotAfter().toInstant()),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /// Fails if `identity` rests on the certificate of a node that has been removed.
+  ///
+  /// A forwarded call fails as unavailable, because its client has done nothing wrong, and must try
+  /// another node. The removed node returns that status unchanged, whichever release it runs.
+  void refuseRemovedNode(Identity identity, InetAddress from) {
+    if (identity instanceof Identity.Node(String id) && removed.contains(id)) {
+      throw unauthenticated(removed.refuse(id, "a request", HostAndPort.text(from)));
+    }
+    if (identity instanceof Identity.Named named
+        && named.forwardedBy().isPresent()
+        && removed.contains(named.forwardedBy().get())) {
+      String reason =
+          removed.refuse(named.forwardedBy().get(), "a forwarded call", HostAndPort.text(from));
+      throw new Failure.Unavailable(reason + "; try another node", RETRY_AFTER).toException();
+    }
   }
 
   /// The caller that the certificate of a connection names; empty without a valid one.
@@ -175,7 +208,8 @@ public final class Authentication {
                     new Identity.Named(
                         principal.name(),
                         access.get().token(token.id()).flatMap(Token::expiresAt),
-                        Optional.of(token.id()))))
+                        Optional.of(token.id()),
+                        Optional.empty())))
         .orElseThrow(() -> unauthenticated("The token is unknown or has expired"));
   }
 
@@ -184,7 +218,7 @@ public final class Authentication {
   boolean isStillValid(Identity identity) {
     return switch (identity) {
       case Identity.Anonymous _, Identity.Node _ -> true;
-      case Identity.Named(String _, Optional<Instant> until, Optional<String> token) ->
+      case Identity.Named(String _, Optional<Instant> until, Optional<String> token, var _) ->
           until
                   .filter(
                       end -> !(token.isPresent() ? clock.now() : clock.timeOfDay()).isBefore(end))

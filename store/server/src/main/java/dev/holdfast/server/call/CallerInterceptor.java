@@ -71,7 +71,7 @@ public final class CallerInterceptor implements ServerInterceptor {
     return proved;
   }
 
-  private static InetAddress from(Attributes connection) {
+  static InetAddress from(Attributes connection) {
     return connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress address
         ? address.getAddress()
         : InetAddress.getLoopbackAddress();

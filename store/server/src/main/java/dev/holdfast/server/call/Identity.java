@@ -17,9 +17,12 @@ public sealed interface Identity {
   ///
   /// @param until when the certificate or token expires, if it does
   /// @param token the id of the token that proved it, if one did
-  record Named(String name, Optional<Instant> until, Optional<String> token) implements Identity {}
+  /// @param forwardedBy the node whose certificate vouches for the name, if one does
+  record Named(
+      String name, Optional<Instant> until, Optional<String> token, Optional<String> forwardedBy)
+      implements Identity {}
 
   static Named named(String name) {
-    return new Named(name, Optional.empty(), Optional.empty());
+    return new Named(name, Optional.empty(), Optional.empty(), Optional.empty());
   }
 }

@@ -23,6 +23,12 @@ public final class ReplicaMeter {
           .tag("role", role.name().toLowerCase(Locale.ROOT))
           .register(registry);
     }
+    FunctionCounter.builder(
+            "holdfast.removed.node.refusals", replica, r -> r.members().removed().refusals())
+        .description(
+            "Requests that were refused at any port, because they came with the certificate of a"
+                + " removed node")
+        .register(registry);
     gauge(
         "holdfast.leader.known",
         "1 if the node has a leader, otherwise 0",

@@ -11,6 +11,7 @@ import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.replica.membership.RemovedNodes;
 import dev.holdfast.server.TestClocks;
 import dev.holdfast.server.expiry.RecentCallers;
 import java.net.InetAddress;
@@ -41,7 +42,8 @@ class AuthenticationTest {
   private final StoreClock slow =
       TestClocks.alone("n1", () -> NOW.minus(Duration.ofHours(1)), System::nanoTime);
   private final Authentication authentication =
-      new Authentication(Optional.empty(), "test", () -> access, slow, new RecentCallers());
+      new Authentication(
+          Optional.empty(), "test", new RemovedNodes(), () -> access, slow, new RecentCallers());
 
   private Identity identify() {
     return authentication.identify(
