@@ -147,6 +147,7 @@ final class Samples {
           entry("PoolRule.subnets", List.of("'192.0.2.0/24'")),
           entry("ProbeHeader.name", List.of("'X-Token'")),
           entry("ProbeHeader.value", List.of("'HEALTHCHECK_TOKEN'")),
+          entry("ProbeOptions.host_header", List.of("'www.example'")),
           entry("ProbeOptions.timeout_millis", List.of("1000")),
           entry("RecordSet.name", List.of("'new.$zone'")),
           entry("RecordSetKey.type", List.of("'A'", "'DS'")),
@@ -194,7 +195,8 @@ final class Samples {
   /// Whether `field` is left out of the requests that vary other fields. A mixed cluster refuses
   /// it, so those other fields would never reach the state machine.
   static boolean isSentOnlyForItself(FieldDescriptor field) {
-    return field.getFullName().equals("holdfast.v1.BackendCheck.probe");
+    return field.getFullName().equals("holdfast.v1.BackendCheck.probe")
+        || field.getFullName().equals("holdfast.v1.ProbeOptions.host_header");
   }
 
   /// Whether [#values] has values for `field`, which is no message or only a wrapper.

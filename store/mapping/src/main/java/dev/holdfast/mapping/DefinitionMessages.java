@@ -25,6 +25,7 @@ import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.wanted.ProbeOptions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -115,7 +116,9 @@ public final class DefinitionMessages {
     for (ProbeOptions.StatusRange range : options.statuses()) {
       message.addStatusesBuilder().setFirst(range.first()).setLast(range.last());
     }
-    for (ProbeOptions.Header header : options.headers()) {
+    // Release 0.5.0 cannot read a message with Host among the headers, but skips an unknown field.
+    options.hostHeader().ifPresent(message::setHostHeader);
+    for (ProbeOptions.Header header : options.withoutHostHeader().headers()) {
       message
           .addHeadersBuilder()
           .setName(header.name())
@@ -273,16 +276,7 @@ public final class DefinitionMessages {
             DefinitionLimits.MAX_STATUS_RANGES,
             (_, range) -> new ProbeOptions.StatusRange(range.getFirst(), range.getLast())),
         line(field.child("body"), message.getBody()),
-        each(
-            field.child("headers"),
-            message.getHeadersList(),
-            0,
-            DefinitionLimits.MAX_HEADERS,
-            (at, header) ->
-                new ProbeOptions.Header(
-                    line(at.child("name"), header.getName()),
-                    line(at.child("value"), header.getValue()),
-                    header.getIsVariable())),
+        headers(field, message),
         duration(
             field.child("timeout_millis"),
             message.getTimeoutMillis(),
@@ -297,6 +291,28 @@ public final class DefinitionMessages {
             (_, one) ->
                 new ProbeOptions.CheckAddress(
                     RdataText.parse(type, one.getBackend()), address(one.getAddress()))));
+  }
+
+  private static List<ProbeOptions.Header> headers(
+      Field field, dev.holdfast.v1.ProbeOptions message) {
+    List<ProbeOptions.Header> headers =
+        new ArrayList<>(
+            each(
+                field.child("headers"),
+                message.getHeadersList(),
+                0,
+                DefinitionLimits.MAX_HEADERS,
+                (at, header) ->
+                    new ProbeOptions.Header(
+                        line(at.child("name"), header.getName()),
+                        line(at.child("value"), header.getValue()),
+                        header.getIsVariable())));
+    if (!message.getHostHeader().isEmpty()) {
+      Field at = field.child("host_header");
+      String host = line(at, message.getHostHeader());
+      headers.add(at.read(() -> new ProbeOptions.Header(ProbeOptions.Header.HOST, host, false)));
+    }
+    return headers;
   }
 
   /// Reads an address of either family.

@@ -133,7 +133,9 @@ record Samples(int n) {
     return new ProbeOptions(
         List.of(new ProbeOptions.StatusRange(301, 302)),
         "ready",
-        List.of(new ProbeOptions.Header("X-Token", "HEALTHCHECK_TOKEN", flag(1))),
+        List.of(
+            new ProbeOptions.Header("X-Token", "HEALTHCHECK_TOKEN", flag(1)),
+            new ProbeOptions.Header(flag(2) ? "host" : "X-Host", "www.example", false)),
         Optional.of(Duration.ofMillis(700)).filter(_ -> flag(2)),
         flag(1),
         List.of(new ProbeOptions.CheckAddress(address(9), address(19))));

@@ -212,7 +212,10 @@ public enum Feature {
 
   /// The state records that its cluster has skipped [#PUBLIC_PARENT_RECORDS], and therefore goes on
   /// hiding those records.
-  HIDDEN_PARENT_RECORDS(10);
+  HIDDEN_PARENT_RECORDS(10),
+
+  /// A health check can set the header `Host`.
+  HOST_HEADERS(10);
 
   private final int format;
 

@@ -69,9 +69,14 @@ public record ProbeOptions(
     /// the planner's own token.
     public static final String VARIABLE_PREFIX = "HEALTHCHECK_";
 
+    /// Replaces the `Host` that a request derives from the host and the port of its check.
+    public static final String HOST = "Host";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");
     private static final Pattern VALUE = Pattern.compile("[ -~]*");
     private static final Pattern VARIABLE = Pattern.compile(VARIABLE_PREFIX + "[A-Z0-9_]+");
+    private static final Pattern HOST_AND_PORT =
+        Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+\\])(:[0-9]{1,5})?");
     private static final Set<String> OF_CONNECTION =
         Set.of("connection", "content-length", "te", "transfer-encoding", "upgrade");
 
@@ -80,9 +85,14 @@ public record ProbeOptions(
         throw new InvalidRecordException(
             "the name of a header has only letters, digits, '-', '_' and '.'");
       }
-      if (name.equalsIgnoreCase("host")) {
-        throw new InvalidRecordException(
-            "the header Host comes from the host of the check; write the name there");
+      if (name.equalsIgnoreCase(HOST)) {
+        // The API carries this header without its name, and the name is part of a check's key.
+        name = HOST;
+        if (isVariable || !HOST_AND_PORT.matcher(value).matches()) {
+          throw new InvalidRecordException(
+              "the header Host is a name or an address with an optional port, and cannot come from"
+                  + " a variable; write it as www.example.com or www.example.com:8080");
+        }
       }
       if (OF_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
         throw new InvalidRecordException(
@@ -102,6 +112,10 @@ public record ProbeOptions(
     /// Whether `text` may be sent as the value of a header.
     public static boolean isValue(String text) {
       return VALUE.matcher(text).matches();
+    }
+
+    public boolean isHost() {
+      return name.equals(HOST);
     }
 
     public String lowerCaseName() {
@@ -147,6 +161,16 @@ public record ProbeOptions(
     CheckAddress sought = new CheckAddress(backend, addresses.getFirst().address());
     int index = Collections.binarySearch(addresses, sought, BY_BACKEND);
     return index < 0 ? Optional.empty() : Optional.of(addresses.get(index).address());
+  }
+
+  /// The value of the header `Host`, if the check sets it.
+  public Optional<String> hostHeader() {
+    return headers.stream().filter(Header::isHost).map(Header::value).findFirst();
+  }
+
+  public ProbeOptions withoutHostHeader() {
+    List<Header> others = headers.stream().filter(it -> !it.isHost()).toList();
+    return new ProbeOptions(statuses, body, others, timeout, skipsTlsVerification, addresses);
   }
 
   public ProbeOptions withAddresses(List<CheckAddress> others) {

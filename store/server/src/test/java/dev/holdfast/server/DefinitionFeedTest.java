@@ -17,6 +17,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.planner.DefinitionFeed;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.v1.FollowDefinitionsRequest;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.PooledSet;
@@ -136,22 +137,45 @@ class DefinitionFeedTest {
     PooledSet patient =
         new PooledSet(
             set.lastResort(), set.pools(), set.policy(), set.rules(), set.check().with(timeout));
+    ProbeOptions host =
+        new ProbeOptions(
+            List.of(),
+            "",
+            List.of(new ProbeOptions.Header("Host", "www.example", false)),
+            Optional.empty(),
+            false,
+            List.of());
+    PooledSet hosted =
+        new PooledSet(
+            set.lastResort(), set.pools(), set.policy(), set.rules(), set.check().with(host));
     store.seal(
         List.of(
             plain,
             new Command.Desired(
                 DomainName.of("b.example."),
                 plain.contents(),
-                Intent.of(new Definition(List.of(patient), List.of())))));
+                Intent.of(new Definition(List.of(patient), List.of()))),
+            new Command.Desired(
+                DomainName.of("c.example."),
+                plain.contents(),
+                Intent.of(new Definition(List.of(hosted), List.of())))));
 
     DefinitionFeed.Page page = new Reader().readPage();
 
-    assertThat(page.message(true).getDefinitionsList())
-        .flatMap(it -> DefinitionMessages.definition(it).pooled())
-        .containsExactly(set, patient);
-    assertThat(page.message(false).getDefinitionsList())
-        .flatMap(it -> DefinitionMessages.definition(it).pooled())
-        .containsExactly(set);
+    var request = FollowDefinitionsRequest.newBuilder();
+    assertThat(sent(page, request)).containsExactly(set);
+    assertThat(sent(page, request.setKnowsProbeOptions(true))).containsExactly(set, patient);
+    assertThat(sent(page, request.setKnowsHostHeader(true))).containsExactly(set, patient, hosted);
+    assertThat(page.message(request.build()).getDefinitions(2).getPooled(0).getCheck().getProbe())
+        .as("release 0.5.0 cannot read Host among the headers")
+        .isEqualTo(dev.holdfast.v1.ProbeOptions.newBuilder().setHostHeader("www.example").build());
+  }
+
+  private static List<PooledSet> sent(
+      DefinitionFeed.Page page, FollowDefinitionsRequest.Builder request) {
+    return page.message(request.build()).getDefinitionsList().stream()
+        .flatMap(it -> DefinitionMessages.definition(it).pooled().stream())
+        .toList();
   }
 
   static IntStream seeds() {

@@ -71,7 +71,7 @@ record Probe(
         send(
             check,
             new HttpRequest(
-                isSecure, options.host(), options.port(), options.path(), headers(check)),
+                isSecure, options.host(), options.port(), options.path(), headers(expected)),
             response -> {
               response.requireStatus(expected.statuses());
               if (!expected.body().isEmpty()) {
@@ -85,7 +85,7 @@ record Probe(
   private void callGrpc(HealthCheck check, ChannelCredentials credentials)
       throws IOException, NotCheckedException {
     open().close();
-    GrpcProbe.run(check, credentials, headers(check));
+    GrpcProbe.run(check, credentials, headers(check.options().probeOptions().withoutHostHeader()));
   }
 
   /// The weight that the backend reports.
@@ -100,7 +100,7 @@ record Probe(
                 capacity.host(),
                 capacity.port(),
                 capacity.path(),
-                headers(check)),
+                headers(check.options().probeOptions())),
             response -> {
               response.requireStatus(List.of());
               return response.wholeBody();
@@ -112,9 +112,9 @@ record Probe(
     }
   }
 
-  private Map<String, String> headers(HealthCheck check) throws NotCheckedException {
+  private Map<String, String> headers(ProbeOptions options) throws NotCheckedException {
     Map<String, String> values = new LinkedHashMap<>();
-    for (ProbeOptions.Header header : check.options().probeOptions().headers()) {
+    for (ProbeOptions.Header header : options.headers()) {
       values.put(header.name(), header.isVariable() ? variable(header.value()) : header.value());
     }
     return values;

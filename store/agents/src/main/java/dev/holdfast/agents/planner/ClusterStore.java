@@ -170,6 +170,7 @@ public final class ClusterStore implements PlannerStore {
             .setPlanner(planner)
             .setPosition(position)
             .setKnowsProbeOptions(true)
+            .setKnowsHostHeader(true)
             .build();
     try {
       return definitions(accepted(() -> client.planners().definitions(request)));
@@ -220,6 +221,10 @@ public final class ClusterStore implements PlannerStore {
             .getHeader()
             .getRevision();
       } catch (RefusedException refusal) {
+        if (refusal.names(Rule.FORMAT_NOT_YET)) {
+          // Only some names use what the cluster cannot store yet, and the others need not wait.
+          throw new NotAcceptedException(refusal.getMessage(), true);
+        }
         throw refusal.names(Rule.STALE_FILES) || refusal.names(Rule.OTHER_SOURCE)
             ? new OvertakenException(refusal.getMessage())
             : refusal;

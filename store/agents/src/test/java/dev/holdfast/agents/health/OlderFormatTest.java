@@ -13,11 +13,13 @@ import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.v1.PlanState;
 import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,6 +137,52 @@ class OlderFormatTest {
                 .isEmpty();
           });
     }
+  }
+
+  @Test
+  @Tag("thorough")
+  void onlyANameWithAHostHeaderWaitsForTheFormatThatStoresIt() throws Exception {
+    Path plans = Files.createDirectory(directory.resolve("plans"));
+    try (TestBackend backend = new TestBackend("127.0.0.1", 0);
+        TestCluster cluster = TestCluster.startInFormat(Feature.HOST_HEADERS.format() - 1);
+        HoldfastClient client = cluster.client("planner");
+        PlannerLoop planner =
+            new PlannerLoop(
+                client, "one", plans, OFTEN, Duration.ZERO, new HealthChecks(OFTEN, LONG))) {
+      LiveZone zone = LiveZone.create(client);
+      Files.writeString(
+          plans.resolve(zone.name() + "yaml"),
+          """
+          mail: {type: A, value: 192.0.2.1}
+          www: {type: A, value: 127.0.0.1, healthcheck: 'http://:%d/', holdfast: {headers: {Host: shop}}}
+          """
+              .formatted(backend.port()));
+
+      await().atMost(LONG).until(() -> publishes(planner, client, zone, "mail"));
+      assertThat(zone.addresses("www")).isEmpty();
+      await()
+          .atMost(LONG)
+          .untilAsserted(() -> {
+            planner.runOnce();
+            assertThat(client.planners().drift(ListDriftRequest.getDefaultInstance()).toString())
+                .contains("needs format version 10");
+          });
+
+      cluster.restart(file -> file);
+      await().atMost(LONG).until(() -> publishes(planner, client, zone, "www"));
+      assertThat(backend.requests()).containsOnly("shop/");
+    }
+  }
+
+  private static boolean publishes(
+      PlannerLoop planner, HoldfastClient client, LiveZone zone, String label)
+      throws InterruptedException {
+    planner.runOnce();
+    client
+        .plans()
+        .list(ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build())
+        .forEach(plan -> zone.enact(plan.getGeneration()));
+    return !zone.addresses(label).isEmpty();
   }
 
   private static boolean isListedAsDown(HoldfastClient client, HealthCheck check) {

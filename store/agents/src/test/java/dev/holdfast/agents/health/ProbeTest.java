@@ -129,6 +129,8 @@ class ProbeTest {
       Probe trusting = TestPools.trusting(certificate);
       HealthCheck check = check(Protocol.HTTPS, port, "www.example");
       assertThatCode(() -> trusting.run(check)).doesNotThrowAnyException();
+      HealthCheck otherHost = with(check, headers(new Header("Host", "api.example", false)));
+      assertThatCode(() -> trusting.run(otherHost)).doesNotThrowAnyException();
       assertThatThrownBy(() -> probe.run(check))
           .isInstanceOf(SSLException.class)
           .hasMessageContainingAll("unknown CA", "--check-ca")
@@ -177,6 +179,22 @@ class ProbeTest {
               "Accept: */*",
               "user-agent: lb",
               "X-Token: secret",
+              "Connection: close");
+    }
+  }
+
+  @Test
+  void sendsTheHostOfItsHeadersInPlaceOfItsOwn() throws Exception {
+    ProbeOptions options = headers(new Header("host", "shop.example", false));
+    try (ScriptedServer server = new ScriptedServer("HTTP/1.1 200 OK\r\n\r\n")) {
+      probe.run(with(check(Protocol.HTTP, server.port(), "www.example"), options));
+
+      assertThat(server.request())
+          .containsExactly(
+              "GET /_dns HTTP/1.1",
+              "Host: shop.example",
+              "User-Agent: holdfast",
+              "Accept: */*",
               "Connection: close");
     }
   }

@@ -11,6 +11,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Dnskey;
+import dev.holdfast.wanted.ProbeOptions;
 import java.util.Map;
 
 /// The versions of what is stored. A version determines which commands and outcomes the log and the
@@ -111,6 +112,7 @@ public final class Formats {
           Math.max(
               needs(Feature.DHCP_LEASES, grant.validFor().equals(Limits.WITHOUT_END)),
               grant.rules().stream().mapToInt(Formats::ofRule).max().orElse(OLDEST));
+      case ProbeOptions.Header header -> needs(Feature.HOST_HEADERS, header.isHost());
       case Object _ -> OLDEST;
     };
   }

@@ -7,6 +7,7 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.ProbeOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -68,12 +69,16 @@ public final class PreviousFormat {
     if (record instanceof StateRecord.Credential(var token) && !holds(format, token)) {
       return Optional.empty();
     }
-    return NewFields.without(
-            record,
-            since -> !since.value().isIn(format),
-            part -> Formats.withLettersOf(format, part))
+    return NewFields.without(record, since -> !since.value().isIn(format), this::withOlderValues)
         .filter(old -> !isEmptySetting(old))
         .map(old -> old instanceof StateRecord.Owner owner ? withUsedContents(owner) : old);
+  }
+
+  /// One part of a record, without the kinds of values that the format lacks.
+  private Object withOlderValues(Object part) {
+    return part instanceof ProbeOptions options && !Feature.HOST_HEADERS.isIn(format)
+        ? options.withoutHostHeader()
+        : Formats.withLettersOf(format, part);
   }
 
   private static boolean isEmptySetting(StateRecord record) {

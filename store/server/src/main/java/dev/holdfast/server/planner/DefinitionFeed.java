@@ -42,9 +42,11 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.server.drift.DrainScopes;
 import dev.holdfast.v1.DefinedName;
+import dev.holdfast.v1.FollowDefinitionsRequest;
 import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
@@ -91,9 +93,9 @@ public final class DefinitionFeed {
       boolean isFromStart,
       boolean hasMore) {
 
-    /// @param knowsProbeOptions false for a planner that would ignore them. It must not run those
-    ///   checks, because it would send other requests, and perhaps to other addresses
-    public FollowDefinitionsResponse.Builder message(boolean knowsProbeOptions) {
+    /// Leaves out the record sets whose checks have options that the planner would ignore. It must
+    /// not run those checks, because it would send other requests, and perhaps to other addresses.
+    public FollowDefinitionsResponse.Builder message(FollowDefinitionsRequest request) {
       var message =
           FollowDefinitionsResponse.newBuilder()
               .setPosition(position)
@@ -108,9 +110,7 @@ public final class DefinitionFeed {
                 .setZoneLabelCount(name.zone().labelCount());
         for (Definition definition : name.definitions()) {
           if (indexes.putIfAbsent(definition, indexes.size()) == null) {
-            message.addDefinitions(
-                DefinitionMessages.message(
-                    knowsProbeOptions ? definition : withoutProbeOptions(definition)));
+            message.addDefinitions(DefinitionMessages.message(knownPart(definition, request)));
           }
           one.addDefinitions(indexes.get(definition));
         }
@@ -119,10 +119,15 @@ public final class DefinitionFeed {
       return message;
     }
 
-    private static Definition withoutProbeOptions(Definition definition) {
+    private static Definition knownPart(Definition definition, FollowDefinitionsRequest request) {
       return new Definition(
-          definition.pooled().stream().filter(set -> set.check().probe().isEmpty()).toList(),
+          definition.pooled().stream().filter(set -> isKnown(set.check(), request)).toList(),
           definition.aliases());
+    }
+
+    private static boolean isKnown(HealthCheck.Options check, FollowDefinitionsRequest request) {
+      return (request.getKnowsProbeOptions() || check.probe().isEmpty())
+          && (request.getKnowsHostHeader() || check.probeOptions().hostHeader().isEmpty());
     }
   }
 

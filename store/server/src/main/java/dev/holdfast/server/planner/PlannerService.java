@@ -113,8 +113,7 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
     DefinitionFeed.Page page =
         feed.read(
             moment.state(), CallerInterceptor.name(), reporter.planner(), request.getPosition());
-    observer.onNext(
-        page.message(request.getKnowsProbeOptions()).setHeader(headers.of(moment)).build());
+    observer.onNext(page.message(request).setHeader(headers.of(moment)).build());
     observer.onCompleted();
   }
 

@@ -56,7 +56,7 @@ record ProbeOptionsReader(Fields fields, PlanRemarks.OnFile remarks) {
             new ProbeOptions(
                 statuses(),
                 body(),
-                headers(isGrpc),
+                headers(isGrpc, isHttp || hasCapacity),
                 fields.duration(
                     TIMEOUT, DefinitionLimits.MIN_TIMEOUT, DefinitionLimits.MAX_TIMEOUT),
                 fields.flag(SKIP_VERIFY),
@@ -114,7 +114,7 @@ record ProbeOptionsReader(Fields fields, PlanRemarks.OnFile remarks) {
     return PoolReader.line(fields, BODY, text, DefinitionLimits.MAX_EXPECTED_BODY);
   }
 
-  private List<Header> headers(boolean isGrpc) {
+  private List<Header> headers(boolean isGrpc, boolean sendsHttp) {
     Fields headers = fields.child(HEADERS);
     int count = headers.mapping().entries().size();
     if (count > DefinitionLimits.MAX_HEADERS) {
@@ -124,11 +124,11 @@ record ProbeOptionsReader(Fields fields, PlanRemarks.OnFile remarks) {
     }
     ProbeOptionsReader inner = new ProbeOptionsReader(headers, remarks);
     return headers.mapping().entries().keySet().stream()
-        .map(name -> inner.header(name, isGrpc))
+        .map(name -> inner.header(name, isGrpc, sendsHttp))
         .toList();
   }
 
-  private Header header(String name, boolean isGrpc) {
+  private Header header(String name, boolean isGrpc, boolean sendsHttp) {
     boolean isVariable = fields.required(name) instanceof YamlTree.Mapping;
     if (isVariable) {
       fields.child(name).allowOnly(List.of(ENV), "the value of a header");
@@ -144,6 +144,10 @@ record ProbeOptionsReader(Fields fields, PlanRemarks.OnFile remarks) {
                     isVariable));
     if (isGrpc && OF_GRPC.matcher(header.lowerCaseName()).matches()) {
       throw fields.problem(name, "gRPC reserves this name, so a check cannot set it");
+    }
+    if (header.isHost() && !sendsHttp) {
+      throw fields.problem(
+          name, "gRPC sends the host of the check as its authority; write the name there");
     }
     if (!isVariable && CREDENTIAL.matcher(header.lowerCaseName()).find()) {
       remarks.add(

@@ -74,7 +74,10 @@ class ProbeOptionsReaderTest {
         "http | headers: {'A: 1': hidden} | headers | only letters, digits",
         "http | headers: {A: } | headers.A | it is empty",
         "http | headers: {A: hidden, a: 2} | headers | given twice",
-        "http | headers: {host: www} | headers.host | comes from the host of the check",
+        "http | headers: {host: 'http://hidden/'} | headers.host | with an optional port",
+        "http | headers: {Host: {env: HEALTHCHECK_HOST}} | headers.Host | from a variable",
+        "http | headers: {Host: hidden, host: www} | headers | given twice",
+        "grpc | headers: {Host: hidden} | headers.Host | the host of the check as its authority",
         "http | headers: {Content-Length: 5} | headers.Content-Length | controls the connection",
         "http | headers: {A: {env: HOLDFAST_TOKEN}} | headers.A | must begin with HEALTHCHECK_",
         "http | headers: {A: {file: token}} | headers.A.file | no such key",
@@ -95,6 +98,16 @@ class ProbeOptionsReaderTest {
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContainingAll("eu.example.yaml:6: www.holdfast." + key, cause)
         .hasMessageNotContaining("hidden");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Host, www.example", "host, www.example:80", "HOST, [2001:db8::1]:8080"})
+  void readsTheHostHeaderInAnyCase(String name, String value) throws IOException {
+    String keys = "value: 192.0.2.1\n  healthcheck: http://:81\n  holdfast: {headers: {%s: '%s'}}";
+
+    assertThat(PlannedViews.checks(read(keys.formatted(name, value))))
+        .extracting(check -> check.options().probeOptions().hostHeader().orElseThrow())
+        .containsExactly(value);
   }
 
   @Test
