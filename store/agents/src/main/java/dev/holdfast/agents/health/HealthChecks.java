@@ -10,6 +10,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Target;
 import java.io.IOException;
@@ -473,6 +474,10 @@ public final class HealthChecks implements AutoCloseable {
     OptionalInt weight = OptionalInt.empty();
     Optional<TargetResolver.Answer> answer = Optional.empty();
     try {
+      Protocol protocol = check.options().protocol();
+      if (protocol == Protocol.HTTP || protocol == Protocol.HTTPS) {
+        ProbeResponse.loadDecoder();
+      }
       switch (check.target()) {
         case Target.Address _ -> probeAny(List.of(check));
         case Target.Name(DomainName name) -> checkName(name, backend);

@@ -17,7 +17,7 @@ record HttpRequest(
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
 
-  HttpResponse send(Socket socket) throws IOException {
+  ProbeResponse send(Socket socket) throws IOException {
     StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\n");
     add(request, Header.HOST, headers.getOrDefault(Header.HOST, authority()));
     addUnlessGiven(request, "User-Agent", "holdfast");
@@ -29,7 +29,7 @@ record HttpRequest(
     });
     request.append("Connection: close\r\n\r\n");
     socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.US_ASCII));
-    return HttpResponse.read(socket.getInputStream());
+    return ProbeResponse.read(socket.getInputStream());
   }
 
   /// Like curl and browsers, it leaves out the default port (RFC 9110, section 4.2.3).

@@ -11,18 +11,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.StandardConstants;
 
 /// Runs one check over a connection of its own. Interrupting a virtual thread ends it early.
 ///
@@ -36,7 +33,7 @@ record Probe(
 
   /// An action on the response to a request.
   private interface Use<T> {
-    T apply(HttpResponse response) throws IOException;
+    T apply(ProbeResponse response) throws IOException;
   }
 
   /// Trusts the certificates that Java trusts.
@@ -58,7 +55,7 @@ record Probe(
       case HTTP -> requestHealth(check, false);
       case HTTPS -> requestHealth(check, true);
       case GRPC -> callGrpc(check, InsecureChannelCredentials.create());
-      case GRPCS -> callGrpc(check, trusted(check).grpc().get());
+      case GRPCS -> callGrpc(check, GrpcProbe.withServerName(trusted(check).grpc().get(), options.host()));
       case DNS -> throw new IllegalArgumentException(check + " connects to no backend");
     }
   }
@@ -183,9 +180,10 @@ record Probe(
     SSLSocket secure = (SSLSocket) factory.createSocket(socket, host, request.port(), true);
     SSLParameters parameters = secure.getSSLParameters();
     boolean hasUnderscore = host.contains("_");
-    if (hasUnderscore) {
-      parameters.setServerNames(List.of(new AnyHostName(host)));
-    } else {
+    if (hasUnderscore || ServerName.hasOneLabel(host)) {
+      parameters.setServerNames(List.of(new ServerName(host)));
+    }
+    if (!hasUnderscore) {
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
     }
     secure.setSSLParameters(parameters);
@@ -198,13 +196,5 @@ record Probe(
       CertificateName.requireFor(host, secure.getSession());
     }
     return secure;
-  }
-
-  /// A host for TLS, also one with an underscore: [javax.net.ssl.SNIHostName] refuses those.
-  private static final class AnyHostName extends SNIServerName {
-
-    AnyHostName(String host) {
-      super(StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.US_ASCII));
-    }
   }
 }

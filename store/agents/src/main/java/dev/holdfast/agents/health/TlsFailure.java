@@ -4,6 +4,7 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.PKIXReason;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +19,11 @@ final class TlsFailure {
   private static final String UNKNOWN_AUTHORITY =
       "the certificate is self-signed, from an unknown CA, or lacks its intermediate certificate;"
           + " give the planner the CA with --check-ca, or set tls_skip_verify";
+
+  /// Java parses a certificate before it asks whether to trust it.
+  private static final String UNREADABLE =
+      "Java cannot read the certificate, even with tls_skip_verify; reissue it with a subject such"
+          + " as CN=backend, or check by TCP: ";
 
   private TlsFailure() {}
 
@@ -34,6 +40,9 @@ final class TlsFailure {
       }
     }
     Throwable root = causes.getLast();
+    if (causes.stream().anyMatch(CertificateParsingException.class::isInstance)) {
+      return Optional.of(UNREADABLE + root.getMessage());
+    }
     if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
       return Optional.of(
           "the certificate is not valid for %s: %s".formatted(host, root.getMessage()));

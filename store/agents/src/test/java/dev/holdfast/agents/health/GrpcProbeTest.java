@@ -92,12 +92,18 @@ class GrpcProbeTest {
 
   @Test
   void needsValidCertificateForHostWithTls(@TempDir Path directory) throws Exception {
-    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example");
+    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example", "dns:intranet");
     Probe trusting = TestPools.trusting(certificate);
     server.shutdownNow();
     server = start(TlsServerCredentials.newBuilder().keyManager(certificate.own()).build());
 
     assertThatCode(() -> trusting.run(check(Protocol.GRPCS, ""))).doesNotThrowAnyException();
+    assertThatCode(() -> trusting.run(check(Protocol.GRPCS, "intranet", "")))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> trusting.run(check(Protocol.GRPCS, "extranet", "")))
+        .hasMessageContaining("not valid for extranet");
+    assertThatThrownBy(() -> probe.run(check(Protocol.GRPCS, "intranet", "")))
+        .hasMessageContaining("unknown CA");
     status.setStatus("", ServingStatus.NOT_SERVING);
     assertThatThrownBy(() -> trusting.run(check(Protocol.GRPCS, "")))
         .isInstanceOf(IOException.class)
@@ -111,6 +117,9 @@ class GrpcProbeTest {
     HealthCheck unverified =
         ProbeTest.with(check(Protocol.GRPCS, "api.example", ""), ProbeTest.SKIP_VERIFY);
     assertThatThrownBy(() -> probe.run(unverified)).hasMessage("the service is NOT_SERVING");
+    HealthCheck oneLabel =
+        ProbeTest.with(check(Protocol.GRPCS, "extranet", ""), ProbeTest.SKIP_VERIFY);
+    assertThatThrownBy(() -> probe.run(oneLabel)).hasMessage("the service is NOT_SERVING");
   }
 
   @Test

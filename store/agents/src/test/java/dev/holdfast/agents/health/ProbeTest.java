@@ -35,7 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javax.net.ssl.SNIMatcher;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLServerSocketFactory;
+import javax.net.ssl.StandardConstants;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,7 +121,7 @@ class ProbeTest {
 
   @Test
   void needsValidCertificateForHostWithHttps(@TempDir Path directory) throws Exception {
-    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example");
+    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example", "dns:intranet");
     HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
     server.createContext(
@@ -129,6 +136,10 @@ class ProbeTest {
       Probe trusting = TestPools.trusting(certificate);
       HealthCheck check = check(Protocol.HTTPS, port, "www.example");
       assertThatCode(() -> trusting.run(check)).doesNotThrowAnyException();
+      assertThatCode(() -> trusting.run(check(Protocol.HTTPS, port, "intranet")))
+          .doesNotThrowAnyException();
+      assertThatThrownBy(() -> trusting.run(check(Protocol.HTTPS, port, "extranet")))
+          .hasMessageStartingWith("the certificate is not valid for extranet: ");
       HealthCheck otherHost = with(check, headers(new Header("Host", "api.example", false)));
       assertThatCode(() -> trusting.run(otherHost)).doesNotThrowAnyException();
       assertThatThrownBy(() -> probe.run(check))
@@ -144,6 +155,43 @@ class ProbeTest {
     } finally {
       server.stop(0);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HTTPS, intranet, intranet",
+    "HTTPS, www.example, www.example",
+    "HTTPS, 127.0.0.1,",
+    "HTTPS, [::1],",
+    "GRPCS, intranet, intranet",
+    "GRPCS, www.example, www.example",
+    "GRPCS, [::1],"
+  })
+  void sendsEveryNameButNoAddressAsSni(Protocol protocol, String host, String sni)
+      throws Exception {
+    List<String> received = new CopyOnWriteArrayList<>();
+    try (SSLServerSocket server =
+        (SSLServerSocket)
+            SSLServerSocketFactory.getDefault()
+                .createServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      SSLParameters parameters = server.getSSLParameters();
+      parameters.setSNIMatchers(
+          List.of(
+              new SNIMatcher(StandardConstants.SNI_HOST_NAME) {
+                @Override
+                public boolean matches(SNIServerName name) {
+                  return received.add(new String(name.getEncoded(), StandardCharsets.US_ASCII));
+                }
+              }));
+      server.setSSLParameters(parameters);
+      Thread.ofVirtual().start(() -> catchThrowable(() -> server.accept().getInputStream().read()));
+      HealthCheck check = check(protocol, server.getLocalPort(), host);
+
+      // The server has no certificate, so the handshake ends after the client's first message.
+      assertThatThrownBy(() -> probe.run(with(check, headers(new Header("Host", "other", false)))))
+          .isInstanceOf(IOException.class);
+    }
+    assertThat(received).isEqualTo(Stream.ofNullable(sni).toList());
   }
 
   @Test

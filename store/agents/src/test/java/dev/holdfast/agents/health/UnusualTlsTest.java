@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
@@ -22,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// HTTPS checks of hosts with an underscore. Java's own server refuses them, so OpenSSL's answers.
+/// HTTPS checks of hosts and certificates that Java's own server refuses, so OpenSSL's answers.
 @Tag("thorough")
-class UnderscoreHostTest {
+class UnusualTlsTest {
 
   @TempDir private Path directory;
 
@@ -82,6 +83,21 @@ class UnderscoreHostTest {
     assertThatThrownBy(() -> check("another_app.apps.example"))
         .isInstanceOf(SSLException.class)
         .hasMessageContaining("unrecognized_name");
+  }
+
+  @Test
+  void namesTheRemedyForACertificateThatJavaCannotRead() throws Exception {
+    openssl("req -x509 -newkey ed25519 -nodes -subj / -keyout keys.pem -out certificate.pem")
+        .output();
+    server = openssl("s_server -www -accept 127.0.0.1:0 -cert certificate.pem -key keys.pem").start();
+    Options options = new Options(Protocol.HTTPS, port(server.output()), "www.example", "/");
+    HealthCheck check =
+        new HealthCheck(InetAddress.ofLiteral("127.0.0.1"), options.with(ProbeTest.SKIP_VERIFY));
+
+    assertThatThrownBy(() -> probe.run(check))
+        .hasMessageContainingAll("even with tls_skip_verify", "reissue it with a subject", "issuer")
+        .message()
+        .hasSizeLessThan(Limits.PROBLEM);
   }
 
   @ParameterizedTest
