@@ -86,6 +86,8 @@ final class NewerFields {
           field("FollowDefinitionsRequest.knows_host_header", ANY),
           field("FollowDefinitionsRequest.knows_probe_options", ANY),
           field("FreezeRequest.purpose", ANY),
+          field("GetAgreedHealthRequest.votes_after", ANY),
+          field("GetAgreedHealthRequest.votes_only", ANY),
           field("GetPlanRequest.names_only", ANY),
           field("GetPlanRequest.progress_in", ANY),
           field("GetPlanRequest.waiting_only", ANY),

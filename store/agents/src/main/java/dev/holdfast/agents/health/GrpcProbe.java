@@ -18,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SNIHostName;
@@ -54,7 +55,7 @@ final class GrpcProbe {
           HealthCheckRequest.newBuilder().setService(options.path()).build();
       ServingStatus status = HealthGrpc.newBlockingStub(channel).check(request).getStatus();
       if (status != ServingStatus.SERVING) {
-        throw new IOException("the service is " + status);
+        throw new ProtocolException("the service is " + status);
       }
     } catch (StatusRuntimeException failed) {
       throw new IOException(

@@ -10,14 +10,15 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Capacity;
-import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Target;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.NoRouteToHostException;
 import java.net.ProtocolException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +87,7 @@ public final class HealthChecks implements AutoCloseable {
   private final Duration interval;
   private final Duration timeout;
   private final Probe probe;
+  private final Reachability reachability;
   private final Optional<AuthorityFile> authorityFile;
   private final LongSupplier nanos;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -286,6 +289,7 @@ public final class HealthChecks implements AutoCloseable {
     this.interval = interval;
     this.timeout = timeout;
     this.probe = probe;
+    this.reachability = new Reachability(probe.routes());
     this.healthy = new Queue(sockets);
     this.others = new Queue(sockets);
     repeat("Starting the checks of healthy backends", () -> startNext(healthy));
@@ -331,6 +335,12 @@ public final class HealthChecks implements AutoCloseable {
     networks = List.copyOf(allowed);
   }
 
+  /// Takes the keys of checks on which earlier runs of this planner have voted, before they start.
+  void rememberVotes(List<String> up, List<String> down) {
+    up.forEach(key -> reachability.rememberVote(key, false));
+    down.forEach(key -> reachability.rememberVote(key, true));
+  }
+
   /// Starts checks that are not running. They run as soon as possible, and from then on at times
   /// that are spread over the interval.
   ///
@@ -345,6 +355,7 @@ public final class HealthChecks implements AutoCloseable {
       backend.dueNanos = now + i * Math.min(every.toNanos() / checks.size(), FIRST_GAP.toNanos());
       backend.source = sources.apply(check);
       backends.put(check, backend);
+      reachability.start(check);
       others.add(backend);
     }
   }
@@ -352,6 +363,7 @@ public final class HealthChecks implements AutoCloseable {
   synchronized void stop(HealthCheck check) {
     Backend backend = backends.remove(check);
     abstentions.remove(check);
+    reachability.stop(check);
     if (backend != null) {
       healthy.remove(backend);
       others.remove(backend);
@@ -479,7 +491,7 @@ public final class HealthChecks implements AutoCloseable {
         ProbeResponse.loadDecoder();
       }
       switch (check.target()) {
-        case Target.Address _ -> probeAny(List.of(check));
+        case Target.Address _ -> probeAny(backend, List.of(check));
         case Target.Name(DomainName name) -> checkName(name, backend);
         case Target.Lookup(DomainName name, RecordType type) ->
             answer = Optional.of(await(() -> resolver.forAlias(name, type), LOOKUP_TIMEOUT));
@@ -551,23 +563,32 @@ public final class HealthChecks implements AutoCloseable {
     if (checks.isEmpty()) {
       throw new IOException(name + " has no address");
     }
-    probeAny(checks);
+    probeAny(backend, checks);
   }
 
   /// Returns if any of the addresses that this planner may and can connect to is healthy.
-  private void probeAny(List<HealthCheck> checks)
+  ///
+  /// @param checks one for each address of the backend
+  private void probeAny(Backend backend, List<HealthCheck> checks)
       throws IOException, NotCheckedException, InterruptedException {
     List<HealthCheck> usable = allowed(checks);
     if (usable.size() > 1) {
-      usable = routed(usable);
+      usable = routed(backend, usable);
     }
     try {
-      var _ = awaitAny(usable.stream().map(this::probing).toList(), timeoutOf(usable.getFirst()));
+      reachability.responded(
+          backend.check,
+          awaitAny(usable.stream().map(this::probing).toList(), timeoutOf(usable.getFirst())));
     } catch (IOException failed) {
       // Asking for the route takes a socket. A refusal or a response proves that there is one.
       Throwable cause = failed.getCause();
-      if (!(cause instanceof ConnectException || cause instanceof ProtocolException)) {
-        var _ = routed(usable);
+      if (cause instanceof ConnectException
+          || cause instanceof ProtocolException
+          || cause instanceof SSLException) {
+        reachability.responded(backend.check, usable.getFirst().address());
+      } else {
+        reachability.noResponse(backend.check);
+        var _ = routed(backend, usable);
       }
       throw failed;
     }
@@ -590,28 +611,40 @@ public final class HealthChecks implements AutoCloseable {
     return inside;
   }
 
-  private List<HealthCheck> routed(List<HealthCheck> checks) throws NotCheckedException {
-    List<HealthCheck> routed =
-        checks.stream().filter(check -> probe.hasRoute().test(check.address())).toList();
-    if (routed.isEmpty()) {
-      InetAddress address = checks.getFirst().address();
-      throw new NotCheckedException(
-          "the planner's machine has no %s route to %s. Add one, or run a planner that has one"
-              .formatted(
-                  address instanceof Inet6Address ? "IPv6" : "IPv4",
-                  Network.addressText(Rdata.of(address.getAddress()))));
+  /// Those of `checks` to whose addresses this machine has a route.
+  ///
+  /// @throws IOException if there are none, and that counts against the backend
+  private List<HealthCheck> routed(Backend backend, List<HealthCheck> checks)
+      throws IOException, NotCheckedException {
+    List<HealthCheck> routed = new ArrayList<>(checks.size());
+    for (HealthCheck check : checks) {
+      if (probe.routes().leadTo(check.address())) {
+        routed.add(check);
+      }
     }
-    return routed;
+    if (!routed.isEmpty()) {
+      return routed;
+    }
+    reachability.noResponse(backend.check);
+    InetAddress address = checks.getFirst().address();
+    String text = Network.addressText(Rdata.of(address.getAddress()));
+    if (reachability.blamesBackend(backend.check, address)) {
+      throw new NoRouteToHostException(
+          "the planner has lost its route to %s, and still reaches other backends".formatted(text));
+    }
+    throw new NotCheckedException(
+        "the planner's machine has no %s route to %s. Add one, or run a planner that has one"
+            .formatted(address instanceof Inet6Address ? "IPv6" : "IPv4", text));
   }
 
   private Duration timeoutOf(HealthCheck check) {
     return check.options().probeOptions().timeout().orElse(timeout);
   }
 
-  private Callable<Boolean> probing(HealthCheck check) {
+  private Callable<InetAddress> probing(HealthCheck check) {
     return () -> {
       probe.run(check);
-      return true;
+      return check.address();
     };
   }
 

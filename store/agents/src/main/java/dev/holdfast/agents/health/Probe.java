@@ -7,14 +7,13 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -25,11 +24,8 @@ import javax.net.ssl.SSLSocketFactory;
 ///
 /// @param authorities those that are trusted at the moment
 /// @param environment the variables from which headers can take their values
-/// @param hasRoute see [Routes]
 record Probe(
-    Supplier<TrustedAuthorities> authorities,
-    Map<String, String> environment,
-    Predicate<InetAddress> hasRoute) {
+    Supplier<TrustedAuthorities> authorities, Map<String, String> environment, Routes routes) {
 
   /// An action on the response to a request.
   private interface Use<T> {
@@ -42,7 +38,7 @@ record Probe(
   }
 
   Probe(Supplier<TrustedAuthorities> authorities) {
-    this(authorities, System.getenv(), Routes::leadTo);
+    this(authorities, System.getenv(), Routes::ofKernel);
   }
 
   /// Returns if the backend is healthy.
@@ -55,7 +51,8 @@ record Probe(
       case HTTP -> requestHealth(check, false);
       case HTTPS -> requestHealth(check, true);
       case GRPC -> callGrpc(check, InsecureChannelCredentials.create());
-      case GRPCS -> callGrpc(check, GrpcProbe.withServerName(trusted(check).grpc().get(), options.host()));
+      case GRPCS ->
+          callGrpc(check, GrpcProbe.withServerName(trusted(check).grpc().get(), options.host()));
       case DNS -> throw new IllegalArgumentException(check + " connects to no backend");
     }
   }
@@ -140,31 +137,52 @@ record Probe(
     }
   }
 
-  private static Socket open() throws IOException, NotCheckedException {
-    Socket socket = new Socket(Proxy.NO_PROXY);
+  private static SocketChannel open() throws NotCheckedException {
     try {
-      // Java takes the file descriptor when the first option is set.
-      socket.setTcpNoDelay(true);
-      return socket;
+      return SocketChannel.open();
     } catch (IOException failed) {
-      socket.close();
-      throw new NotCheckedException(
-          "the planner cannot open a socket: %s. Raise its limit of open files"
-              .formatted(failed.getMessage()));
+      throw NotCheckedException.withoutSocket(failed);
     }
   }
 
-  /// A socket closes itself if it cannot connect.
-  private static Socket connect(HealthCheck check, int port)
-      throws IOException, NotCheckedException {
-    Socket socket = open();
+  /// Java throws the same [BindException] if this machine lacks a local port, and if an IPv6 router
+  /// replies "administratively prohibited". So the connection is made in two steps: the first fails
+  /// only for local causes, and the second only after a packet was sent.
+  private Socket connect(HealthCheck check, int port) throws IOException, NotCheckedException {
+    SocketChannel channel = open();
     try {
-      socket.connect(new InetSocketAddress(check.address(), port));
-      return socket;
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+      beginConnection(channel, new InetSocketAddress(check.address(), port));
+      channel.configureBlocking(true);
+      finishConnection(channel);
+      return channel.socket();
+    } finally {
+      if (!channel.isConnected()) {
+        channel.close();
+      }
+    }
+  }
+
+  private void beginConnection(SocketChannel channel, InetSocketAddress backend)
+      throws IOException, NotCheckedException {
+    try {
+      channel.connect(backend);
     } catch (BindException local) {
+      if (!routes.leadTo(backend.getAddress())) {
+        // The caller decides whether a missing route counts.
+        throw local;
+      }
       throw new NotCheckedException(
           "the planner's machine has no local address or port for the connection, or forbids it: "
               + local.getMessage());
+    }
+  }
+
+  private static void finishConnection(SocketChannel channel) throws IOException {
+    try {
+      channel.finishConnect();
+    } catch (BindException reply) {
+      throw new IOException("the network prohibits the connection: " + reply.getMessage(), reply);
     }
   }
 

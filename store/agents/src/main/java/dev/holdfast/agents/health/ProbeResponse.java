@@ -69,7 +69,8 @@ final class ProbeResponse {
   void requireStatus(List<StatusRange> expected) throws IOException {
     if (expected.isEmpty() && !StatusRange.SUCCESS.holds(status.code())) {
       boolean isRedirect = status.codeClass() == HttpStatusClass.REDIRECTION;
-      throw new ProtocolException(statusText() + (isRedirect ? "; redirects are not followed" : ""));
+      throw new ProtocolException(
+          statusText() + (isRedirect ? "; redirects are not followed" : ""));
     }
     if (!expected.isEmpty() && expected.stream().noneMatch(range -> range.holds(status.code()))) {
       throw new ProtocolException(

@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Each result names a revision of the store from before its checks. So the first checks wait for
 /// one read of that revision; without it, the first failure of a backend would have to be repeated.
+/// The same read returns the votes of the planner's earlier runs, which [Reachability] needs.
 ///
 /// | if the store | the planner |
 /// |---|---|
@@ -209,9 +210,14 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   private void startWaitingChecks() {
-    var request = GetAgreedHealthRequest.newBuilder().setPlanner(planner).build();
+    var request = GetAgreedHealthRequest.newBuilder().setPlanner(planner).setVotesOnly(true);
     try {
-      checks.reached(client.backends().agreed(request).getHeader().getRevision());
+      do {
+        var response = client.backends().agreed(request.build());
+        checks.reached(response.getHeader().getRevision());
+        checks.rememberVotes(response.getVotes().getUpList(), response.getVotes().getDownList());
+        request.setVotesAfter(response.getVotes().getNextAfter());
+      } while (!request.getVotesAfter().isEmpty());
     } catch (BrokenException failure) {
       // A node without this method does not ask for the age of results.
       if (failure.code() != Status.Code.UNIMPLEMENTED) {

@@ -159,7 +159,8 @@ final class ResponseDecoder extends HttpResponseDecoder {
   }
 
   private void decodeLine(String line) throws IOException {
-    var _ = decodeAll(Unpooled.wrappedBuffer((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1)));
+    var _ =
+        decodeAll(Unpooled.wrappedBuffer((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   /// @return whether Netty has taken all bytes

@@ -5,4 +5,5 @@
 /// votes of all planners.
 ///
 /// Invariant: a fault of the planner itself, such as a lack of sockets or of IPv6, is no vote.
+/// [dev.holdfast.agents.health.Reachability] decides whose fault a missing route is.
 package dev.holdfast.agents.health;

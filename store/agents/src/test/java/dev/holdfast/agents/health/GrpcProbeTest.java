@@ -92,7 +92,8 @@ class GrpcProbeTest {
 
   @Test
   void needsValidCertificateForHostWithTls(@TempDir Path directory) throws Exception {
-    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example", "dns:intranet");
+    SelfSignedCertificate certificate =
+        SelfSignedCertificate.create(directory, "www.example", "dns:intranet");
     Probe trusting = TestPools.trusting(certificate);
     server.shutdownNow();
     server = start(TlsServerCredentials.newBuilder().keyManager(certificate.own()).build());

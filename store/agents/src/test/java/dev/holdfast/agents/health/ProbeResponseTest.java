@@ -70,7 +70,7 @@ class ProbeResponseTest {
         "HTTP/1.1 100 Continue~~HTTP/1.1 103~Link: </a>~odd~Content-Length: 1~~HTTP/1.1 200 OK~~ok",
         "HTTP/1.1 102 Processing~~".repeat(10) + "HTTP/1.1 200 OK~~ok",
         "HTTP/1.1 200 OK~no colon~nocolon~: no name~Größe: 1~A B: c~~ok",
-        "HTTP/1.1 200 OK~ leading: space~A: folded~\tline~B:~C: \0\u001c\r.~D:\u000bx~~ok",
+        "HTTP/1.1 200 OK~ leading: space~A: folded~\tline~B:~C: \0\u001c\r.~Tab:\u000bx~~ok",
         "HTTP/1.1 200 OK~Set-Cookie: a~Set-Cookie: b~CONTENT-LENGTH:002 ~~ok, and more",
         "HTTP/1.1 200 OK~Content-Length: 2~Content-Length: 2~~ok",
         "HTTP/1.1 200 OK~Content-Length: 1~Content-Length: 2~~ok",
@@ -141,11 +141,12 @@ class ProbeResponseTest {
     "HTTP/1.1 200 OK~Content-Length: 1~~ok, the body lacks 'ok'"
   })
   void saysWhyAResponseFails(String text, String reason) {
-    assertThatThrownBy(() -> {
-          ProbeResponse response = ProbeResponse.read(stream(text));
-          response.requireStatus(List.of());
-          response.requireText("ok");
-        })
+    assertThatThrownBy(
+            () -> {
+              ProbeResponse response = ProbeResponse.read(stream(text));
+              response.requireStatus(List.of());
+              response.requireText("ok");
+            })
         .isInstanceOf(ProtocolException.class)
         .hasMessage(reason);
   }

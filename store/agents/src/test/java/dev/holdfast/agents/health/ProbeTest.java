@@ -121,7 +121,8 @@ class ProbeTest {
 
   @Test
   void needsValidCertificateForHostWithHttps(@TempDir Path directory) throws Exception {
-    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example", "dns:intranet");
+    SelfSignedCertificate certificate =
+        SelfSignedCertificate.create(directory, "www.example", "dns:intranet");
     HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
     server.createContext(
@@ -216,7 +217,7 @@ class ProbeTest {
         headers(
             new Header("user-agent", "lb", false), new Header("X-Token", "HEALTHCHECK_A", true));
     Probe knowing =
-        new Probe(probe.authorities(), Map.of("HEALTHCHECK_A", "secret\n"), probe.hasRoute());
+        new Probe(probe.authorities(), Map.of("HEALTHCHECK_A", "secret\n"), probe.routes());
     try (ScriptedServer server = new ScriptedServer("HTTP/1.1 200 OK\r\n\r\n")) {
       knowing.run(with(check(Protocol.HTTP, server.port(), "www.example"), options));
 
@@ -262,8 +263,7 @@ class ProbeTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "secret\r\nX-Admin: 1"})
   void sendsNothingIfAVariableIsMissingOrWouldAddALine(String value) throws Exception {
-    Probe lacking =
-        new Probe(probe.authorities(), Map.of("HEALTHCHECK_A", value), probe.hasRoute());
+    Probe lacking = new Probe(probe.authorities(), Map.of("HEALTHCHECK_A", value), probe.routes());
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check =
           with(

@@ -11,6 +11,7 @@ import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
@@ -19,12 +20,17 @@ import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Schedule;
+import dev.holdfast.wanted.ProbeOptions;
+import dev.holdfast.wanted.ProbeOptions.CheckAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real checks, reported to a real node.
 @Tag("thorough")
@@ -112,6 +120,37 @@ class ReportedHealthTest {
 
     assertThat(isDown(web)).isTrue();
     assertThat(listed(web).orElseThrow().getWeight()).isEqualTo(7);
+  }
+
+  /// The earlier run is that of a released planner. The check needs a second loopback address.
+  @ParameterizedTest
+  @Tag("thorough")
+  @ValueSource(strings = {"", "Network is unreachable"})
+  void aMissingRouteCountsAgainstABackendOnWhichAnEarlierRunHasVoted(String earlierProblem)
+      throws IOException {
+    InetAddress site = InetAddress.ofLiteral("127.0.0.2");
+    try (ServerSocket silent = new ServerSocket(0, 50, site)) {
+      ProbeOptions elsewhere =
+          new ProbeOptions(
+              List.of(),
+              "",
+              List.of(),
+              Optional.of(Duration.ofMillis(20)),
+              false,
+              List.of(
+                  new CheckAddress(
+                      Rdata.of(web.address().getAddress()), Rdata.of(site.getAddress()))));
+      HealthCheck dead = ProbeTest.with(check(silent.getLocalPort(), "/", OFTEN), elsewhere);
+      report(planner, result(dead, earlierProblem));
+      health.close();
+      Probe probe = new Probe(() -> TrustedAuthorities.OF_JAVA, Map.of(), it -> !it.equals(site));
+      health = new ReportedHealth(new HealthChecks(OFTEN, LONG, probe), client, planner);
+
+      health.check(pools(List.of(dead, web)));
+
+      exchangeUntil(
+          () -> listed(dead).filter(it -> it.getProblem().contains("lost its route")).isPresent());
+    }
   }
 
   @Test

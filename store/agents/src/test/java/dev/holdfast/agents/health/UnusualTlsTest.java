@@ -89,7 +89,8 @@ class UnusualTlsTest {
   void namesTheRemedyForACertificateThatJavaCannotRead() throws Exception {
     openssl("req -x509 -newkey ed25519 -nodes -subj / -keyout keys.pem -out certificate.pem")
         .output();
-    server = openssl("s_server -www -accept 127.0.0.1:0 -cert certificate.pem -key keys.pem").start();
+    server =
+        openssl("s_server -www -accept 127.0.0.1:0 -cert certificate.pem -key keys.pem").start();
     Options options = new Options(Protocol.HTTPS, port(server.output()), "www.example", "/");
     HealthCheck check =
         new HealthCheck(InetAddress.ofLiteral("127.0.0.1"), options.with(ProbeTest.SKIP_VERIFY));

@@ -95,12 +95,15 @@ public final class BackendService extends BackendServiceGrpc.BackendServiceImplB
     String reporter = BackendMessages.reporter(request.getPlanner(), CallerInterceptor.name());
     var position = ChangedChecks.Position.parse(request.getPosition());
     ReadState moment = reads.at(request.getRead());
-    observer.onNext(
-        GetAgreedHealthResponse.newBuilder()
-            .setHeader(headers.of(moment))
-            .setAgreed(
-                history.changedChecks().read(moment.state(), moment.now(), reporter, position))
-            .build());
+    var response = GetAgreedHealthResponse.newBuilder().setHeader(headers.of(moment));
+    if (request.getVotesOnly()) {
+      response.setVotes(
+          OwnVotes.page(moment.state().verdicts(), reporter, request.getVotesAfter()));
+    } else {
+      response.setAgreed(
+          history.changedChecks().read(moment.state(), moment.now(), reporter, position));
+    }
+    observer.onNext(response.build());
     observer.onCompleted();
   }
 
