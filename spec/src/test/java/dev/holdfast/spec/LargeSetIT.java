@@ -2,6 +2,7 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.Rotation;
 import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.util.HashSet;
@@ -12,25 +13,28 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The large checks that [DefaultSetIT] leaves out have their expected results, and report their
 /// progress. [SampledCheck] describes the small size.
 @Tag("long")
+@ExtendWith(Rotation.class)
 class LargeSetIT {
 
   private static final Predicate<String> CONSENSUS = "Consensus"::equals;
   private static final Predicate<String> STORE = Set.of("PlanEnactCleanUp", "AnyCaller")::contains;
+
+  /// This check runs in every turn, because the test of the progress reports needs it.
+  private static final String WITH_PROGRESS = "Consensus_bug_own_term_commits";
 
   @TestFactory
   Stream<DynamicTest> everyLargeCheckOfTheConsensusIsAsExpected()
       throws InterruptedException, IOException {
     Set<String> reported = new HashSet<>();
     Stream<DynamicTest> tests = run(large(CONSENSUS), addingTo(reported), "checks-consensus.txt");
-    assertThat(reported)
-        .as("checks that reported progress")
-        .contains("Consensus_bug_own_term_commits");
+    assertThat(reported).as("checks that reported progress").contains(WITH_PROGRESS);
     return tests;
   }
 
@@ -66,8 +70,12 @@ class LargeSetIT {
   }
 
   private static List<Check> large(Predicate<String> module) {
-    return DefaultSetIT.others(
-        check -> check.set() == Check.Set.LARGE && module.test(check.module()));
+    List<Check> all =
+        DefaultSetIT.others(check -> check.set() == Check.Set.LARGE && module.test(check.module()));
+    List<Check> due = RotatingChecks.select(all);
+    return all.stream()
+        .filter(check -> due.contains(check) || check.configuration().equals(WITH_PROGRESS))
+        .toList();
   }
 
   private static ProgressListener addingTo(Set<String> configurations) {

@@ -2,6 +2,7 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.Rotation;
 import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.util.List;
@@ -9,16 +10,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The long checks have their expected results. [SampledCheck] describes the small size.
 @Tag("long")
+@ExtendWith(Rotation.class)
 class LargerModelsIT {
 
   @TestFactory
   Stream<DynamicTest> everyLongCheckIsAsExpected() throws InterruptedException, IOException {
-    List<Check> checks = DefaultSetIT.others(LargerModelsIT::runs);
+    List<Check> checks = RotatingChecks.select(DefaultSetIT.others(LargerModelsIT::runs));
     String report = "checks-long.txt";
     return TestSize.isFull()
         ? DefaultSetIT.run(checks, ProgressListener.NONE, report)

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.Rotation;
 import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,15 +22,18 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the comparison itself: it must find a missing or changed rule in the state machine, and
 /// accept one that only looks different.
 ///
-/// The full size searches the model of each mutation. The small size first follows the commands
-/// that `mutation-paths.txt` lists after the mutation's name, and searches only if they do not lead
-/// to the disagreement. You can then copy the path from `target/mutations.txt`.
+/// The full size searches the model of each mutation. The small size has the mutations of one turn
+/// of the [Rotation]. It first follows the commands that `mutation-paths.txt` lists after the
+/// mutation's name, and searches only if they do not lead to the disagreement. You can then copy
+/// the path from `target/mutations.txt`.
 @Tag("long")
+@ExtendWith(Rotation.class)
 class MutationIT {
 
   private static final Path PATHS =
@@ -45,12 +49,13 @@ class MutationIT {
 
   @TestFactory
   Stream<DynamicTest> findsEveryMutation() {
+    List<Mutation> mutations = Rotation.select(Mutations.all());
     Map<String, Specification> specs =
-        Mutations.all().stream()
+        mutations.stream()
             .map(Mutation::model)
             .distinct()
             .collect(toMap(Function.identity(), Specification::load));
-    return Mutations.all().stream()
+    return mutations.stream()
         .map(mutation ->
             DynamicTest.dynamicTest(
                 mutation.name(),
@@ -97,7 +102,7 @@ class MutationIT {
   /// The mutations of one model follow each other, so that TLC parses each model only once.
   @TestFactory
   Stream<DynamicTest> findsEveryMutationOfTheModulesWithAStoreOfTheirOwn() {
-    return Mutations.ofModulesWithOwnStore().stream()
+    return Rotation.select(Mutations.ofModulesWithOwnStore()).stream()
         .sorted(Comparator.comparing(Mutation::model))
         .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
   }
@@ -151,14 +156,17 @@ class MutationIT {
     }
   }
 
-  @Test
-  void theSampleOfALargeModelFindsWhatNoSmallModelDoes() throws IOException {
+  @TestFactory
+  Stream<DynamicTest> theSampleOfALargeModelFindsWhatNoSmallModelDoes() {
     List<Mutation> mutations =
         Mutations.all().stream().filter(it -> !Mutation.SMALL_MODELS.contains(it.model())).toList();
     assertThat(mutations).isNotEmpty();
-    for (Mutation mutation : mutations) {
-      finds(mutation, Specification.load(mutation.model()), List.of(LargeGraphEqualityIT.SAMPLE));
-    }
+    List<Search> sample = List.of(LargeGraphEqualityIT.SAMPLE);
+    return Rotation.select(mutations).stream()
+        .map(mutation ->
+            DynamicTest.dynamicTest(
+                mutation.name(),
+                () -> finds(mutation, Specification.load(mutation.model()), sample)));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.process.Program;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +24,26 @@ class RotationTest {
     List<Integer> run = new ArrayList<>();
     for (int commit = 0; commit < Rotation.TURNS; commit++) {
       git(repository, "commit --allow-empty --no-gpg-sign --no-verify --message=next");
-      List<Integer> selected = Rotation.select(cases, Rotation.turnOf(repository));
+      List<Integer> selected = Rotation.select(cases, Rotation.turnOf(repository).orElseThrow());
       assertThat(selected).hasSizeBetween(2, 3);
       run.addAll(selected);
     }
 
     assertThat(run).containsExactlyInAnyOrderElementsOf(cases);
+  }
+
+  @Test
+  void aShallowCloneAndAnUnpackedArchiveHaveNoTurn(@TempDir Path directory) throws Exception {
+    Path full = Files.createDirectory(directory.resolve("full"));
+    git(full, "init");
+    git(full, "commit --allow-empty --no-gpg-sign --no-verify --message=first");
+    git(full, "commit --allow-empty --no-gpg-sign --no-verify --message=second");
+    git(directory, "clone --no-local --depth=1 full shallow");
+
+    assertThat(Rotation.turnOf(full)).contains(3);
+    assertThat(Rotation.turnOf(directory.resolve("shallow"))).isEmpty();
+    assertThat(Rotation.turnOf(directory)).isEmpty();
+    assertThat(Rotation.turnOf(Files.createDirectory(full.resolve("unpacked")))).isEmpty();
   }
 
   @ParameterizedTest
