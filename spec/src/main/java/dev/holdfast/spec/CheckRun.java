@@ -66,29 +66,24 @@ public final class CheckRun {
 
   private static Outcome of(Check check, Model model, Launch launch) throws InterruptedException {
     long start = System.nanoTime();
-    Optional<ModuleFamily> family = model.family();
-    if (family.isEmpty()) {
-      return withoutTlc(missing(check.module()), start);
+    Optional<String> missing = model.missingModule();
+    if (missing.isPresent()) {
+      return withoutTlc(missing.get(), start);
     }
+    ModuleFamily family = model.family().orElseThrow();
     Configuration configuration = Configuration.read(model.configuration());
-    Optional<String> problem = problem(check, family.get(), configuration);
+    Optional<String> problem = problem(check, family, configuration);
     if (problem.isPresent()) {
       return withoutTlc(problem.get(), start);
     }
     try (ShutdownGuard _ = new ShutdownGuard();
         TlcDirectory directory =
-            TlcDirectory.make(
-                family.get().sources(), check.configuration(), model.configuration())) {
+            TlcDirectory.make(family.sources(), check.configuration(), model.configuration())) {
       TlcReport report = launch.in(directory.path());
       return new Outcome(Diagnosis.of(report, configuration), report, since(start));
     } catch (IOException e) {
       throw new CheckException("Cannot run TLC for %s: %s".formatted(check.configuration(), e), e);
     }
-  }
-
-  static String missing(String module) {
-    return "There is no file %s.tla. The name of a configuration begins with that of its module, as in Holdfast_mine.cfg."
-        .formatted(module);
   }
 
   private static Outcome withoutTlc(String problem, long start) {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What TLC checks in one run: a configuration, and the modules that replace those of the jar.
 ///
@@ -110,6 +111,36 @@ public record Model(String name, String configuration, Map<String, String> modul
 
   Optional<ModuleFamily> family() {
     return ModuleFamily.of(check().module(), this::source);
+  }
+
+  /// Why the model cannot be parsed, if its own module is missing, or one that a release had.
+  Optional<String> missingModule() {
+    String root = check().module();
+    Map<String, Checks.Replacement> replaced = Checks.replaced();
+    Optional<ModuleFamily> family = family();
+    if (family.isEmpty() && !replaced.containsKey(root)) {
+      return Optional.of(
+          "There is no file %s.tla. The name of a configuration begins with that of its module, as in Holdfast_mine.cfg."
+              .formatted(root));
+    }
+    return family
+        .map(ModuleFamily::others)
+        .orElseGet(() -> Stream.of(root))
+        .filter(replaced::containsKey)
+        .findFirst()
+        .map(module -> successorOf(module, replaced.get(module)));
+  }
+
+  private String successorOf(String module, Checks.Replacement replacement) {
+    String successor = builtIn(replacement.configuration()).orElseThrow().check().module();
+    return ("%s needs the module %s, which was %s %s. Their constants and properties differ."
+            + " Run 'holdfast check --export DIR', and start from DIR/%s.cfg.")
+        .formatted(
+            name,
+            module,
+            replacement.script().isEmpty() ? "replaced by" : "removed. The closest module is",
+            successor,
+            replacement.configuration());
   }
 
   Optional<String> source(String module) {

@@ -45,6 +45,13 @@ record ModuleFamily(Map<String, String> sources) {
     });
   }
 
+  /// The modules that the family extends or instantiates, and does not have. Most come with TLC.
+  Stream<String> others() {
+    return sources.values().stream()
+        .flatMap(source -> names(RELATIVES, source))
+        .filter(module -> !sources.containsKey(module));
+  }
+
   /// The constants that a configuration of the root can set: those of the root and of the modules
   /// it extends. An instantiated module gets its values from the module that instantiates it.
   Set<String> constants() {

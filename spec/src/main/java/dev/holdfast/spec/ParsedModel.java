@@ -4,6 +4,7 @@ import dev.holdfast.spec.replay.Definition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.drivers.FrontEndException;
@@ -31,8 +32,11 @@ public record ParsedModel(
   /// @throws CheckException if a module is missing or does not parse
   public static ParsedModel of(Model model) {
     String module = model.check().module();
-    Map<String, String> sources =
-        model.family().orElseThrow(() -> new CheckException(CheckRun.missing(module))).sources();
+    Optional<String> missing = model.missingModule();
+    if (missing.isPresent()) {
+      throw new CheckException(missing.get());
+    }
+    Map<String, String> sources = model.family().orElseThrow().sources();
     Configuration configuration = Configuration.read(model.configuration());
     try (TlcDirectory directory = TlcDirectory.make(sources, model.name(), model.configuration())) {
       TlcResolver resolver = new TlcResolver(directory.path());

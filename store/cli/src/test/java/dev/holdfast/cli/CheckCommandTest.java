@@ -2,6 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.spec.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,40 @@ class CheckCommandTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).contains("\nAnyCaller_freeze ").hasLineCount(2);
     assertThat(run.err()).contains("Guards_long was replaced by AnyCaller_freeze");
+  }
+
+  @Test
+  void theFormerNameOfARuleWorksWithSetAndInAFile(@TempDir Path directory) throws IOException {
+    String without = "{\"roll-back holds\"}";
+    Path file =
+        Files.writeString(
+            directory.resolve("Returns_mine.cfg"),
+            Model.builtIn("Returns").orElseThrow().with("Without", without).configuration());
+
+    Cli set = Cli.run("check", "Returns", "--set", "Without=" + without);
+    Cli own = Cli.run("check", file.toString());
+
+    assertThat(set.out()).as("%s", set).startsWith("Returns holds");
+    assertThat(own.out()).as("%s", own).startsWith("Returns_mine holds");
+  }
+
+  @Test
+  void whatNeedsTheModuleCoreIsRefusedWithItsSuccessor(@TempDir Path directory) throws IOException {
+    String configuration = "SPECIFICATION Spec CONSTANT Enactors = {A, B}";
+    String core = Files.writeString(directory.resolve("Core_mine.cfg"), configuration).toString();
+    String own = Files.writeString(directory.resolve("Mine.cfg"), configuration).toString();
+    Files.writeString(directory.resolve("Mine.tla"), "---- MODULE Mine ----\nEXTENDS Core\n====\n");
+
+    for (Cli run :
+        List.of(
+            Cli.run("check", core),
+            Cli.run("check", core, "--set", "Enactors={A}"),
+            Cli.run("check", core, "--prove"),
+            Cli.run("check", own),
+            Cli.run("check", "Core", "--set", "Enactors={A}"))) {
+      assertThat(run.exitCode()).as("%s", run).isNotZero();
+      assertThat(run.err()).containsPattern("Core(, which)? was replaced by Holdfast");
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.holdfast.dns.textfile.TextFile;
 import dev.holdfast.spec.Breach;
 import dev.holdfast.spec.CheckException;
 import dev.holdfast.spec.CheckRun;
+import dev.holdfast.spec.FormerValues;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.TlcResult;
 import dev.holdfast.spec.story.CounterexampleFinder;
@@ -34,7 +35,7 @@ final class OwnCheck {
       Progress progress,
       Picture picture)
       throws IOException, InterruptedException {
-    Model model = with(model(name), constants);
+    Model model = with(model(name), constants, out);
     printUsedModules(name, model, out);
     CheckRun.Outcome outcome =
         CheckRun.of(
@@ -73,13 +74,15 @@ final class OwnCheck {
                         .formatted(name)));
   }
 
-  static Model with(Model original, Map<String, String> constants) {
+  /// Applies `--set`, and then translates the former values, whether the file or the option has
+  /// them.
+  static Model with(Model original, Map<String, String> constants, PrintWriter out) {
     Model model = original;
     try {
       for (Map.Entry<String, String> constant : constants.entrySet()) {
         model = model.with(constant.getKey().strip(), constant.getValue());
       }
-      return model;
+      return FormerValues.translate(model, out::println);
     } catch (CheckException wrong) {
       throw CommandException.usage("--set: " + wrong.getMessage());
     }

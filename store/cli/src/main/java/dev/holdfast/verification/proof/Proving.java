@@ -8,6 +8,7 @@ import dev.holdfast.spec.proof.ProofText;
 import dev.holdfast.spec.proof.Prover;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Map;
 
 /// Runs `holdfast check --prove`.
 final class Proving {
@@ -19,7 +20,7 @@ final class Proving {
 
   /// @param name of a configuration, or of a file with one
   static ExitCode run(String name, PrintWriter out, Progress progress) throws IOException {
-    Model model = OwnCheck.model(name);
+    Model model = OwnCheck.with(OwnCheck.model(name), Map.of(), out);
     OwnCheck.printUsedModules(name, model, out);
     Proof proof;
     try {

@@ -273,7 +273,8 @@ public final class RunChecks implements Callable<Integer> {
             picture);
     if (isOwn) {
       Model higher = OwnCheck.model(name.orElseThrow()).withHigherBounds();
-      return walks.run(name.orElseThrow(), OwnCheck.with(higher, constants), constants);
+      Model model = OwnCheck.with(higher, constants, spec.commandLine().getOut());
+      return walks.run(name.orElseThrow(), model, constants);
     }
     List<Model> models = Exploration.models(select(extent));
     if (models.isEmpty()) {
