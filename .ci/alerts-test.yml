@@ -503,6 +503,22 @@ tests:
               summary: 'A stage of eu.example. has waited for its approval for over an hour'
               runbook: runbook.md#HoldfastStageAwaitsApproval
 
+  - name: a differing SOA is a ticket, and a cause of a later release pages nobody
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="soa-differs"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="of-a-later-release"}', values: '0+60x30'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: HoldfastSoaDiffers, exp_alerts: []}
+      - {eval_time: 20m, alertname: HoldfastDrift, exp_alerts: []}
+      - eval_time: 20m
+        alertname: HoldfastSoaDiffers
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'The SOA record of a zone differs from the one in its zone file'
+              runbook: runbook.md#HoldfastSoaDiffers
+
   - name: a manual change has stayed for a day
     interval: 1m
     input_series:

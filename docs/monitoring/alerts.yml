@@ -219,9 +219,10 @@ groups:
           runbook: runbook.md#HoldfastDriftNotCounted
 
       # These rules take the minimum over the nodes, because a node that is cut off keeps an old state.
+      # Each rule lists its causes, so that a cause of a later release pages nobody unasked.
       - alert: HoldfastDrift
         expr: >-
-          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|rolled-back|frozen|file-error|waiting-for-stage|rollout-aborted|not-in-files|retiring|files-.+"}) > 900
+          min by (job, cause) (holdfast_drift_age_seconds{cause=~"waiting-for-enactor|refused-by-guard|not-examined|no-such-zone|not-proposed|newer-files|health-unknown|dead-answer|removal-limited|lookup-failed|atomic-plan|name-order"}) > 900
         labels: {severity: page}
         annotations:
           summary: 'Names have differed from the desired state for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
@@ -233,6 +234,13 @@ groups:
         annotations:
           summary: 'Names have differed from their plan files for over a day: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastDriftByOperator
+
+      - alert: HoldfastSoaDiffers
+        expr: min by (job) (holdfast_drift_age_seconds{cause="soa-differs"}) > 900
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The SOA record of a zone differs from the one in its zone file'
+          runbook: runbook.md#HoldfastSoaDiffers
 
       - alert: HoldfastRollOutAborted
         expr: min by (job, zone) (holdfast_rollout_aborted) > 0
