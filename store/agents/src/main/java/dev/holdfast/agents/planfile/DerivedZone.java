@@ -86,6 +86,8 @@ final class DerivedZone {
   /// Returns the same object as before if nothing has changed.
   ///
   /// @param own the contents of the zone's files, or [PlannedContents#NONE] if it has none
+  /// @throws InvalidPlanException if a filter exceeds its time limit. The next call then merges the
+  ///   same names again
   PlannedContents merge(PlannedContents own) {
 
     markChanges(own);
@@ -129,7 +131,7 @@ final class DerivedZone {
         || mayHave(stated, owner, RecordType.CNAME)
         || isAtOrBelowCut(owner)
         || filters.stream()
-            .anyMatch(it -> it.leavesOutType("PTR") || it.leavesOutName(relative(owner)));
+            .anyMatch(it -> it.leavesOutType("PTR") || it.leavesOutName(relative(owner), owner));
   }
 
   private String relative(DomainName owner) {

@@ -192,7 +192,7 @@ public final class PlanDirectory {
     noteSkipped();
     problems.throwIfAny();
     reverse.combine(layout);
-    zones().forEach(zone -> combined.conflict(zone).ifPresent(problems::add));
+    zones().forEach(zone -> reverse.problem(zone).ifPresent(problems::add));
     PlannedContents all = combined.contents();
     PlanSize.problem(all.endpoints()).ifPresent(reason -> problem(position, reason));
     problems.throwIfAny();

@@ -4,6 +4,7 @@ import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.RecordFilter;
 import dev.holdfast.agents.planfile.layout.ReverseTree;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
 import java.util.HashMap;
@@ -45,6 +46,9 @@ public final class ReverseZones {
   private Set<DomainName> derived = Set.of();
   private final Map<DomainName, PlanProblem> misconfigured = new HashMap<>();
 
+  /// The derived zones whose filters have exceeded their time limit. They keep their contents.
+  private final Map<DomainName, PlanProblem> unfiltered = new HashMap<>();
+
   /// The contents that each derived zone has offered last.
   private final Map<DomainName, PlannedContents> offered = new HashMap<>();
 
@@ -78,12 +82,14 @@ public final class ReverseZones {
 
   /// Whether the combined contents of a derived zone follow from the present contents of all zones.
   public boolean isCurrent(DomainName zone) {
-    return !isHeld(zone) && combined.conflict(zone).isEmpty();
+    return !isHeld(zone) && problem(zone).isEmpty();
   }
 
   /// The reason why a derived zone is not current, unless it lies in the files of some zone.
   public Optional<PlanProblem> problem(DomainName zone) {
-    return Optional.ofNullable(misconfigured.get(zone)).or(() -> combined.conflict(zone));
+    return Optional.ofNullable(misconfigured.get(zone))
+        .or(() -> Optional.ofNullable(unfiltered.get(zone)))
+        .or(() -> combined.conflict(zone));
   }
 
   /// The contents of a zone in the combined contents, without derived records.
@@ -170,6 +176,7 @@ public final class ReverseZones {
     }
     Map<DomainName, List<RecordFilter>> filters = new HashMap<>();
     misconfigured.clear();
+    unfiltered.clear();
     for (DomainName zone : reverse) {
       Optional<PlanProblem> problem = layout.problemOf(zone, stated.containsKey(zone));
       List<String> files = own(zone).map(PlannedContents::files).orElse(List.of());
@@ -201,15 +208,17 @@ public final class ReverseZones {
     for (DomainName zone : outdated) {
       addresses.follow(zone, inForce(zone).orElse(PlannedContents.NONE));
     }
-    derived.stream()
-        .filter(zone -> !isHeld(zone))
-        .sorted()
-        .forEach(zone -> {
-          PlannedContents merged = addresses.zone(zone).merge(own(zone).orElseThrow());
-          if (offered.put(zone, merged) != merged) {
-            combined.offer(zone, Optional.of(merged));
-          }
-        });
+    unfiltered.clear();
+    for (DomainName zone : derived.stream().filter(it -> !isHeld(it)).sorted().toList()) {
+      try {
+        PlannedContents merged = addresses.zone(zone).merge(own(zone).orElseThrow());
+        if (offered.put(zone, merged) != merged) {
+          combined.offer(zone, Optional.of(merged));
+        }
+      } catch (InvalidPlanException tooSlow) {
+        unfiltered.put(zone, tooSlow.all().getFirst());
+      }
+    }
   }
 
   private boolean isHeld(DomainName zone) {

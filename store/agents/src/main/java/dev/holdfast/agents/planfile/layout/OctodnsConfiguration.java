@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile.layout;
 
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.agents.planfile.problem.PlanRemarks;
 import dev.holdfast.agents.planfile.yaml.YamlFile;
@@ -51,11 +52,22 @@ public record OctodnsConfiguration(
       Map<Provider, PlanProblem> withoutFiles) {}
 
   /// @param regex must be found in the name of a zone, which has its final dot
-  record Wildcard(String regex, Zone zone) {
+  record Wildcard(NamePattern regex, Zone zone) {
 
-    /// Like octoDNS, this leaves out files such as `config.yaml`, which would be top-level domains.
-    boolean matches(DomainName name) {
-      return name.labelCount() > 1 && Pattern.compile(regex).matcher(name.toString()).find();
+    /// The entry, if it applies to the zone with this name. Like octoDNS, this leaves out files
+    /// such as `config.yaml`, which would be top-level domains.
+    ///
+    /// If the expression exceeds its time limit, the entry applies and has that problem. The zone
+    /// is then stopped, and neither counts as deleted nor is read by a later wildcard.
+    Optional<Zone> entryFor(DomainName name) {
+      try {
+        return Optional.of(zone)
+            .filter(_ -> name.labelCount() > 1 && regex.isFoundIn(name.toString(), name));
+      } catch (InvalidPlanException tooSlow) {
+        return Optional.of(
+            new Zone(
+                zone.sources(), zone.hasAutoArpa(), zone.processors(), tooSlow.all(), Map.of()));
+      }
     }
   }
 

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /// Reads an [OctodnsConfiguration]. Providers that are only targets are never looked at, so their
@@ -162,7 +161,8 @@ final class OctodnsConfigurationReader {
 
   private void checkAliases(Fields all) {
     aliases.forEach((copy, zone) -> {
-      boolean isMatched = wildcards.stream().anyMatch(wildcard -> wildcard.matches(zone));
+      boolean isMatched =
+          wildcards.stream().anyMatch(wildcard -> wildcard.entryFor(zone).isPresent());
       if (aliases.containsKey(zone) || !zones.containsKey(zone) && !isMatched) {
         throw new YamlProblem(
             all.mapping().line(),
@@ -331,7 +331,7 @@ final class OctodnsConfigurationReader {
       Fields settings = root.child("processors").child(name);
       String type = settings.text("class", "it has no class");
       String processor = "the processor '%s' (%s)".formatted(name, type);
-      Optional<OctodnsProcessors> supported = OctodnsProcessors.of(name, type, settings);
+      Optional<OctodnsProcessors> supported = OctodnsProcessors.of(file, name, type, settings);
       if (supported.isPresent()) {
         all = all.and(supported.get());
       } else if (HARMLESS_PROCESSORS.contains(type)) {
@@ -353,14 +353,15 @@ final class OctodnsConfigurationReader {
         .toList();
   }
 
-  private static String regex(Fields wildcard) {
+  private NamePattern regex(Fields wildcard) {
     String glob = wildcard.text("glob", "");
     String regex = glob.isEmpty() ? wildcard.text("regex", "") : ofGlob(glob);
+    String name = glob.isEmpty() ? "regex" : "glob";
+    int line = wildcard.find(name).map(YamlTree::line).orElse(0);
     try {
-      return Pattern.compile(regex).pattern();
+      return new NamePattern(regex, file, line, YamlPath.below(wildcard.key(), name));
     } catch (PatternSyntaxException invalid) {
-      throw wildcard.problem(
-          glob.isEmpty() ? "regex" : "glob", "it cannot be read: " + invalid.getDescription());
+      throw wildcard.problem(name, "it cannot be read: " + invalid.getDescription());
     }
   }
 

@@ -72,8 +72,8 @@ final class OctodnsLayout extends PlanLayout {
       return Stream.of(listed);
     }
     return configuration.wildcards().stream()
-        .filter(wildcard -> !configuration.aliases().containsKey(name) && wildcard.matches(name))
-        .map(Wildcard::zone);
+        .filter(_ -> !configuration.aliases().containsKey(name))
+        .flatMap(wildcard -> wildcard.entryFor(name).stream());
   }
 
   @Override
@@ -110,8 +110,10 @@ final class OctodnsLayout extends PlanLayout {
 
   @Override
   public Optional<PlanProblem> problemOf(DomainName zone, boolean hasFiles) {
-    return Optional.ofNullable(configuration.zones().get(zone))
-        .flatMap(entry -> (hasFiles ? entry.problems().stream() : withoutFiles(entry)).findFirst());
+    boolean isListed = configuration.zones().containsKey(zone);
+    return candidates(zone)
+        .flatMap(entry -> isListed && !hasFiles ? withoutFiles(entry) : entry.problems().stream())
+        .findFirst();
   }
 
   private static Stream<PlanProblem> withoutFiles(Zone entry) {

@@ -17,20 +17,20 @@ record OctodnsProcessors(boolean addsDots, boolean keepsNameServers, List<Record
   /// Returns empty if Holdfast does not implement the processor.
   ///
   /// @throws YamlProblem if its settings are invalid
-  static Optional<OctodnsProcessors> of(String name, String type, Fields settings) {
+  static Optional<OctodnsProcessors> of(String file, String name, String type, Fields settings) {
     return switch (type) {
       case "octodns.processor.trailing_dots.EnsureTrailingDots" -> Optional.of(LENIENT);
       case "octodns.processor.filter.IgnoreRootNsFilter",
           "octodns.processor.filter.ExcludeRootNsChanges" ->
           Optional.of(new OctodnsProcessors(false, true, List.of()));
       case "octodns.processor.filter.NameAllowlistFilter" ->
-          of(RecordFilter.read(name, settings, /* isByType= */ false, /* allows= */ true));
+          of(RecordFilter.read(file, name, settings, /* isByType= */ false, /* allows= */ true));
       case "octodns.processor.filter.NameRejectlistFilter" ->
-          of(RecordFilter.read(name, settings, /* isByType= */ false, /* allows= */ false));
+          of(RecordFilter.read(file, name, settings, /* isByType= */ false, /* allows= */ false));
       case "octodns.processor.filter.TypeAllowlistFilter" ->
-          of(RecordFilter.read(name, settings, /* isByType= */ true, /* allows= */ true));
+          of(RecordFilter.read(file, name, settings, /* isByType= */ true, /* allows= */ true));
       case "octodns.processor.filter.TypeRejectlistFilter" ->
-          of(RecordFilter.read(name, settings, /* isByType= */ true, /* allows= */ false));
+          of(RecordFilter.read(file, name, settings, /* isByType= */ true, /* allows= */ false));
       default -> Optional.empty();
     };
   }

@@ -87,7 +87,7 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
   /// @param files the zone's own files, as far as they are known
   public abstract Optional<List<RecordFilter>> autoPtrFilters(DomainName zone, List<String> files);
 
-  /// The first reason why a zone that the configuration lists cannot be read at all.
+  /// The first reason why the configuration keeps a zone from being read at all.
   public Optional<PlanProblem> problemOf(DomainName zone, boolean hasFiles) {
     return Optional.empty();
   }

@@ -5,6 +5,7 @@ import dev.holdfast.agents.planfile.yaml.YamlPath;
 import dev.holdfast.agents.planfile.yaml.YamlProblem;
 import dev.holdfast.agents.planfile.yaml.YamlTree;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public record RecordFilter(
     boolean allows,
     boolean keepsLive,
     Set<String> exact,
-    List<Regex> regexes) {
+    List<NamePattern> regexes) {
 
   /// The types that octoDNS manages. A plan has to list the types that it keeps, so a filter that
   /// allows some types keeps the rest of these.
@@ -40,33 +41,21 @@ public record RecordFilter(
   /// The types that exist in octoDNS and not in DNS.
   private static final Pattern PSEUDO_TYPE = Pattern.compile("ALIAS|URLFWD|\\w+/\\w+");
 
-  /// A pattern that equals another one with the same text, so that configurations can be compared.
-  record Regex(Pattern pattern) {
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Regex regex && pattern.pattern().equals(regex.pattern.pattern());
-    }
-
-    @Override
-    public int hashCode() {
-      return pattern.pattern().hashCode();
-    }
-  }
-
+  /// @param file the configuration
   /// @throws YamlProblem if the settings are invalid
-  static RecordFilter read(String processor, Fields settings, boolean isByType, boolean allows) {
+  static RecordFilter read(
+      String file, String processor, Fields settings, boolean isByType, boolean allows) {
     String list = allows ? "allowlist" : "rejectlist";
     String key = YamlPath.below(settings.key(), list);
     settings.allowOnly(List.of("class", list, "include_target"), "this filter");
     Set<String> exact = new HashSet<>();
-    List<Regex> regexes = new ArrayList<>();
+    List<NamePattern> regexes = new ArrayList<>();
     for (YamlTree item : settings.required(list).asList(key)) {
       String text = item.asText(key);
       if (isByType) {
         exact.add(type(text, item.line(), key));
       } else if (text.startsWith("/")) {
-        regexes.add(regex(text, item.line(), key));
+        regexes.add(regex(text, file, item.line(), key));
       } else {
         exact.add(text);
       }
@@ -91,13 +80,13 @@ public record RecordFilter(
     }
   }
 
-  private static Regex regex(String text, int line, String key) {
+  private static NamePattern regex(String text, String file, int line, String key) {
     if (text.length() < 2 || !text.endsWith("/")) {
       throw new YamlProblem(
           line, key, "the regular expression '%s' lacks its closing slash".formatted(text));
     }
     try {
-      return new Regex(Pattern.compile(text.substring(1, text.length() - 1)));
+      return new NamePattern(text.substring(1, text.length() - 1), file, line, key);
     } catch (PatternSyntaxException invalid) {
       throw new YamlProblem(
           line,
@@ -107,12 +96,13 @@ public record RecordFilter(
     }
   }
 
-  /// @param name relative to the zone, and empty for the apex
-  public boolean leavesOutName(String name) {
+  /// @param name `owner` relative to the zone, and empty for the apex
+  /// @throws InvalidPlanException if a regular expression exceeds its time limit
+  public boolean leavesOutName(String name, DomainName owner) {
     return !isByType
         && allows
             != (exact.contains(name)
-                || regexes.stream().anyMatch(regex -> regex.pattern().matcher(name).find()));
+                || regexes.stream().anyMatch(regex -> regex.isFoundIn(name, owner)));
   }
 
   /// @param type as a plan file has it

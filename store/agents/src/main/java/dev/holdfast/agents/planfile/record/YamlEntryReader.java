@@ -56,7 +56,7 @@ public final class YamlEntryReader {
       DomainName owner = owner(name);
       remarkDoubledZone(owner, name, tree.line(), key);
       List<PlannedRecord> records =
-          filtered(filter -> filter.leavesOutName(relative(owner)), key, tree)
+          filtered(filter -> filter.leavesOutName(relative(owner), owner), key, tree)
               .map(List::of)
               .orElseGet(() -> records(owner, key, tree));
       return new PlannedEntry(
