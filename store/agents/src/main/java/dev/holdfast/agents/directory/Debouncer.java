@@ -71,6 +71,14 @@ final class Debouncer {
     return hasChanged;
   }
 
+  /// Takes an operator's word that the file is complete as it was last seen. An empty or missing
+  /// file still has to settle, because it would take all its records away.
+  void accept(Path file) {
+    if (stamp(file).size() > 0) {
+      incomplete.remove(file);
+    }
+  }
+
   void forget(Path file) {
     stamps.remove(file);
     incomplete.remove(file);

@@ -32,6 +32,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// Keeps the parsed contents of a planner's plan files current. The files are a directory of plan
 /// files, the directory of a split zone, a single file, or the files that a configuration of
@@ -96,6 +98,8 @@ public final class WatchedDirectory implements AutoCloseable {
 
   /// The zones that have to be checked as soon as their running check has ended.
   private final Set<DomainName> due = ConcurrentHashMap.newKeySet();
+
+  private final AtomicBoolean isReloadDue = new AtomicBoolean();
 
   private final Set<Check> running = new HashSet<>();
   private final BlockingQueue<Check> reports = new LinkedBlockingQueue<>();
@@ -190,6 +194,13 @@ public final class WatchedDirectory implements AutoCloseable {
     return result;
   }
 
+  /// Makes the next poll read all files again, also those that were written in place and have not
+  /// settled. Any thread may call it.
+  public void reload() {
+    isReloadDue.set(true);
+    wakeup.signal();
+  }
+
   /// The history of the commits that [#poll] returns. A call takes a few seconds at most.
   public FilesHistory history() {
     return checkouts;
@@ -234,8 +245,10 @@ public final class WatchedDirectory implements AutoCloseable {
       return;
     }
     boolean isScan = isSmall() || toScan.isEmpty() && scanBudget >= 0;
+    Supplier<WatchedSource.Listed> task =
+        isReloadDue.getAndSet(false) ? source::reload : () -> source.check(isScan);
     CompletableFuture<WatchedSource.Listed> started =
-        CompletableFuture.supplyAsync(() -> source.check(isScan), lister)
+        CompletableFuture.supplyAsync(task, lister)
             .exceptionally(cause -> source.failure(directory + ": " + defect(directory, cause)));
     listing = Optional.of(started);
     listingSince = context.clock().instant();
@@ -273,10 +286,13 @@ public final class WatchedDirectory implements AutoCloseable {
       toScan.clear();
       toScan.addAll(found.all());
     }
-    if (isSmall()) {
+    if (isSmall() || listed.isReload()) {
       toScan.forEach(this::scan);
       toScan.clear();
       due.addAll(zones.keySet());
+    }
+    if (listed.isReload()) {
+      zones.values().forEach(zone -> zone.watched.reload());
     }
     DirectoryLog.warn(found.misnamed());
     others.addAll(found.others());

@@ -23,7 +23,13 @@ final class WatchedSource {
 
   /// @param layout by which the zone paths were found; the same object until the configuration
   ///   changes
-  record Listed(PlanLayout layout, Found found) {}
+  /// @param isReload whether the files of all zones have to be read again
+  record Listed(PlanLayout layout, Found found, boolean isReload) {
+
+    Listed(PlanLayout layout, Found found) {
+      this(layout, found, false);
+    }
+  }
 
   private final PlanSource source;
   private final WatchContext context;
@@ -51,7 +57,18 @@ final class WatchedSource {
   }
 
   Listed check(boolean isScan) {
-    followConfiguration();
+    followConfiguration(/* isReload= */ false);
+    return list(isScan);
+  }
+
+  /// Reads the configuration, whether or not it has changed or settled, and lists all directories.
+  Listed reload() {
+    followConfiguration(/* isReload= */ true);
+    Listed listed = list(/* isScan= */ true);
+    return new Listed(listed.layout(), listed.found(), true);
+  }
+
+  private Listed list(boolean isScan) {
     if (problem.isPresent()) {
       return failure(problem.get());
     }
@@ -64,7 +81,7 @@ final class WatchedSource {
         new Found(Optional.of(reason), List.of(), Set.of(), List.of(), List.of(), List.of(), 0));
   }
 
-  private void followConfiguration() {
+  private void followConfiguration(boolean isReload) {
     Path path = source.path();
     FileStamp stamp = context.stamp(path);
     if (stamp.kind() != FileStamp.Kind.FILE && !isConfigured) {
@@ -73,6 +90,10 @@ final class WatchedSource {
     isReadDue |= debouncer.update(path, stamp);
     for (Path included : layout.included()) {
       isReadDue |= debouncer.update(included, context.stamp(included));
+    }
+    if (isReload) {
+      debouncer.files().forEach(debouncer::accept);
+      isReadDue = true;
     }
     if (!isReadDue) {
       return;

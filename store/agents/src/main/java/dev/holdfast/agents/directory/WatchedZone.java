@@ -99,6 +99,7 @@ final class WatchedZone implements AutoCloseable {
   private final Map<Path, Listing> directories = new ConcurrentHashMap<>(0);
   private final Set<Path> noticed = ConcurrentHashMap.newKeySet(1);
   private final AtomicBoolean isScanDue = new AtomicBoolean();
+  private final AtomicBoolean isReloadDue = new AtomicBoolean();
   private volatile Path accessed;
 
   private final Debouncer debouncer;
@@ -114,6 +115,7 @@ final class WatchedZone implements AutoCloseable {
   private List<SkippedFile> foreign = List.of();
 
   private boolean isReadDue;
+  private boolean isReloading;
   private Optional<PlannedContents> contents = Optional.empty();
   private Optional<ZoneSnapshot> snapshot = Optional.empty();
   private List<String> errors = List.of();
@@ -147,6 +149,11 @@ final class WatchedZone implements AutoCloseable {
     isScanDue.compareAndSet(false, isScan);
   }
 
+  /// The next check reads all files, whether or not they have changed or settled.
+  void reload() {
+    isReloadDue.set(true);
+  }
+
   Set<Path> zonePaths() {
     return zonePaths;
   }
@@ -162,7 +169,12 @@ final class WatchedZone implements AutoCloseable {
 
   /// @param onLongRead runs before a read that takes a while
   Checked check(Runnable onLongRead) throws InterruptedException {
+    isReloading = isReloadDue.getAndSet(false);
     candidates().forEach(this::observe);
+    if (isReloading) {
+      debouncer.files().forEach(debouncer::accept);
+      changed.addAll(debouncer.files());
+    }
     boolean isRetryDue = retryAt.filter(at -> !context.clock().instant().isBefore(at)).isPresent();
     isReadDue |= isRetryDue || !changed.isEmpty();
     if (isForeign()) {
@@ -196,7 +208,7 @@ final class WatchedZone implements AutoCloseable {
   }
 
   private Set<Path> candidates() {
-    boolean isScan = isScanDue.getAndSet(false);
+    boolean isScan = isScanDue.getAndSet(false) || isReloading;
     Set<Path> candidates = new HashSet<>(debouncer.incomplete());
     for (Path file : noticed) {
       noticed.remove(file);
@@ -426,6 +438,9 @@ final class WatchedZone implements AutoCloseable {
         context.events().listen(file, listener);
         observe(file);
         changed.remove(file);
+        if (isReloading) {
+          debouncer.accept(file);
+        }
       }
     }
 

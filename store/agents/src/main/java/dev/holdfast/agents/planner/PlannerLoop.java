@@ -168,6 +168,12 @@ public final class PlannerLoop implements AutoCloseable {
     }
   }
 
+  /// Reads all plan files again, without waiting for them to settle. Any thread may call it.
+  public void reload() {
+    log.info("Reading all plan files again.");
+    directory.reload();
+  }
+
   /// Takes each step once, on this thread.
   public void runOnce() throws InterruptedException {
     planner.followFiles();

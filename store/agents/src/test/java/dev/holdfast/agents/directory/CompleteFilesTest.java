@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +43,47 @@ class CompleteFilesTest extends DirectoryFixture {
     now = now.plusSeconds(1);
     assertThat(addresses(poll(), WWW)).containsExactly(1, 2);
     assertThat(logged("Waiting until " + directory.resolve(FILE))).hasSize(1);
+  }
+
+  @Test
+  void aReloadReadsFilesThatHaveNotSettledButLaterWritesWaitAgain() throws Exception {
+    write(FILE, FIRST);
+    write("us.example.zone", APEX + "$INCLUDE hosts.inc\n");
+    write("hosts.inc", "www 60 A 192.0.2.7\n");
+    expectNoChangeWithin(SETTLE.minusSeconds(1));
+
+    watched.reload();
+    pollUntil(WWW, 1);
+    pollUntil("www.us.example.", 7);
+
+    write(FILE, FIRST + REST);
+    assertThat(addresses(poll(), WWW)).containsExactly(1);
+  }
+
+  @Test
+  void aReloadDoesNotTakeAnEmptiedOrDeletedFile() throws Exception {
+    write(FILE, "");
+    watched.reload();
+    expectNoChangeWithin(Duration.ZERO);
+
+    Files.delete(directory.resolve(FILE));
+    watched.reload();
+    expectNoChangeWithin(Duration.ZERO);
+  }
+
+  @Test
+  void aReloadReadsAFileWhoseAttributesShowNoChange() throws Exception {
+    Path file = directory.resolve(FILE);
+    FileStamp cached = FileStamp.of(file);
+    stamps = path -> path.equals(file) ? cached : FileStamp.of(path);
+    pollUntil(_ -> !cached.isRecentAt(Instant.now()));
+    poll();
+    rename(FILE, entry("www", 8));
+    expectNoChangeWithin(SETTLE);
+
+    watched.reload();
+
+    pollUntil(WWW, 8);
   }
 
   @Test

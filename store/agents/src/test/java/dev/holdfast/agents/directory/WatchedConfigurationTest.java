@@ -103,6 +103,20 @@ class WatchedConfigurationTest extends DirectoryFixture {
     assertThat(pollUntil(it -> it.problem().isEmpty()).contents()).isSameAs(first.contents());
   }
 
+  @Test
+  void aReloadReadsAConfigurationThatHasNotSettled() throws Exception {
+    Path file = startWithAllZones();
+    start(
+        new PlanSource(file, directory, OptionalInt.empty(), false),
+        Duration.ofDays(1),
+        FileEvents.ofSystem());
+    assertThat(poll().problem()).isPresent();
+
+    watched.reload();
+
+    pollUntil("www.eu.example.", 1);
+  }
+
   private Path startWithAllZones() throws IOException {
     write("zones/eu.example.yaml", entry("www", 1));
     write("zones/us.example.d/www.yaml", entry("www", 1));

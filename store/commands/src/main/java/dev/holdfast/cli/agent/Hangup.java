@@ -1,5 +1,6 @@
 package dev.holdfast.cli.agent;
 
+import dev.holdfast.contract.RepeatedWork;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
@@ -11,8 +12,8 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Receives SIGHUP, at which the JVM would otherwise exit. A signal that arrives while nobody waits
-/// is kept for the next [#await].
+/// Receives SIGHUP, at which the JVM would otherwise exit. A signal that arrives before [#onEach]
+/// is kept for it.
 final class Hangup {
   private static final Logger log = LoggerFactory.getLogger(Hangup.class);
   private static final int SIGHUP = 1;
@@ -27,15 +28,24 @@ final class Hangup {
       stopIgnoring();
       hangup.register();
     } catch (Throwable failed) {
-      log.warn("Cannot receive SIGHUP, so changed settings need a restart", failed);
+      log.warn("Cannot receive SIGHUP, so that signal reloads nothing", failed);
     }
     return hangup;
   }
 
-  /// Waits for the next signal. All signals since the last call count as one.
-  void await() throws InterruptedException {
-    received.acquire();
-    received.drainPermits();
+  /// Runs `action` after each signal, in a thread of its own and until the process ends. All
+  /// signals since its last start count as one.
+  ///
+  /// @param name of the work, for the log
+  void onEach(String name, Runnable action) {
+    RepeatedWork.start(
+        name,
+        () -> true,
+        () -> {
+          received.acquire();
+          received.drainPermits();
+          action.run();
+        });
   }
 
   /// The JVM installs no handler for a signal that the process ignores, as it does under `nohup`

@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
           + " store accepts or refuses each name separately. Afterwards the enactor asks the"
           + " store to clean up old plans.",
       "With --target, the enactor instead writes the live records of some zones to an external"
-          + " provider: a DNS server that accepts RFC 2136 dynamic updates, or Amazon Route 53."
+          + " provider: a DNS server that accepts RFC 2136 dynamic updates, or Amazon Route 53.",
+      "SIGHUP has no effect on an enactor."
     },
     footer = {
       "  holdfast enactor",
@@ -142,6 +143,12 @@ public final class RunEnactor extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
+    Hangup.listen()
+        .onEach(
+            "answering SIGHUP",
+            () ->
+                LoggerFactory.getLogger(RunEnactor.class)
+                    .info("SIGHUP has no effect on an enactor. To stop it, send SIGTERM."));
     if (provider != null) {
       TargetEnactor enactor =
           new TargetEnactor(

@@ -5,7 +5,6 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.log.Logging;
-import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.replica.LowPriority;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.ConfigLoader;
@@ -55,13 +54,7 @@ public final class RunNode implements Callable<Integer> {
     Node node = start(read);
     LowPriority.lowerMarking();
     node.releaseMemoryAtRest();
-    RepeatedWork.start(
-        "reloading the configuration",
-        () -> true,
-        () -> {
-          hangup.await();
-          node.reload(loader.reload());
-        });
+    hangup.onEach("reloading the configuration", () -> node.reload(loader.reload()));
     UntilTerminated.run(() -> {
       try (node) {
         node.awaitClosed();

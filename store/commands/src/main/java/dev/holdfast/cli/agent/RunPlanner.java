@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
       "An invalid file changes nothing in its zone, and an empty or missing directory"
           + " changes nothing at all.",
       "To replace a plan file safely, write the new one outside the directory, or under a"
-          + " name that starts with a dot, and then rename it."
+          + " name that starts with a dot, and then rename it.",
+      "At SIGHUP, the planner reads all plan files again, without waiting for --settle."
     },
     footer = {
       "  holdfast planner plans/",
@@ -151,6 +152,7 @@ public final class RunPlanner extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
+    Hangup hangup = Hangup.listen();
     if (checkInterval.compareTo(DefinitionLimits.MIN_INTERVAL) < 0) {
       throw CommandException.usage(
           "--check-every must be at least %dms"
@@ -177,6 +179,7 @@ public final class RunPlanner extends ClusterCommand {
       stateFile.ifPresent(_ ->
           console.note(
               "--state-file has no effect, because the store keeps the version of the plan files."));
+      hangup.onEach("reloading the plan files", planner::reload);
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;
