@@ -133,7 +133,7 @@ public record Model(String name, String configuration, Map<String, String> modul
 
   private String successorOf(String module, Checks.Replacement replacement) {
     String successor = builtIn(replacement.configuration()).orElseThrow().check().module();
-    return ("%s needs the module %s, which was %s %s. Their constants and properties differ."
+    return ("The configuration %s needs the module %s, which was %s %s. The two have different constants and properties."
             + " Run 'holdfast check --export DIR', and start from DIR/%s.cfg.")
         .formatted(
             name,
