@@ -97,7 +97,8 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
 
   /// Java reads a leading zero as decimal, and other programs as octal. Java also takes the last
   /// number of a short form for the lowest bits, so that `172.16` is `172.0.0.16`, while BIND
-  /// appends zeros. Advice for such a text must not rest on Java's reading.
+  /// appends zeros. Advice for such a text must not rest on Java's reading. A text that is a valid
+  /// network in that reading keeps it, because existing files must go on working.
   private static Network read(String written, int prefixBits) {
     Rdata address = literal(written);
     boolean hasHostBits = !address.equals(masked(address, prefixBits));
@@ -106,13 +107,12 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
           "it has bits set behind its prefix, and a leading zero, which some programs read as"
               + " octal; write four decimal numbers without leading zeros");
     }
-    if (SHORT_FORM.matcher(written).matches() && prefixBits >= 0 && prefixBits < 32) {
-      Optional<Network> ofBind = withZerosAppended(written, prefixBits);
-      if (hasHostBits || ofBind.filter(it -> !it.base.equals(address)).isPresent()) {
-        throw new IllegalArgumentException(
-            "write all four numbers of its address"
-                + ofBind.map(it -> ", as in " + it).orElse(", and check the prefix length"));
-      }
+    if (hasHostBits && prefixBits >= 0 && SHORT_FORM.matcher(written).matches()) {
+      throw new IllegalArgumentException(
+          "write all four numbers of its address"
+              + withZerosAppended(written, prefixBits)
+                  .map(it -> ", as in " + it)
+                  .orElse(", and check the prefix length"));
     }
     return new Network(address, prefixBits);
   }

@@ -17,8 +17,6 @@ class NetworkAdviceTest {
         "192.168.1/24 | all four numbers of its address, as in 192.168.1.0/24",
         "10/8 | all four numbers of its address, as in 10.0.0.0/8",
         "10.255/16 | all four numbers of its address, as in 10.255.0.0/16",
-        "10.0.128/25 | all four numbers of its address, as in 10.0.128.0/25",
-        "10.0.2/31 | all four numbers of its address, as in 10.0.2.0/31",
         "172.16/8 | all four numbers of its address, and check the prefix length",
         "10/0 | all four numbers of its address, and check the prefix length",
         "10.257/24 | all four numbers of its address, and check the prefix length",
@@ -50,6 +48,7 @@ class NetworkAdviceTest {
     "10.0/8, 10.0.0.0/8",
     "192.168.0/24, 192.168.0.0/24",
     "127.1/32, 127.0.0.1/32",
+    "10.0.128/25, 10.0.0.128/25",
     "10.256/24, 10.0.1.0/24",
     "192.168.001.000/24, 192.168.1.0/24",
     "010.0.0.0/8, 10.0.0.0/8"
