@@ -12,6 +12,7 @@ import dev.holdfast.chaos.report.RunReport;
 import dev.holdfast.chaos.report.WorkSeries;
 import dev.holdfast.chaos.run.client.Samples;
 import dev.holdfast.chaos.run.client.Work;
+import dev.holdfast.mapping.Advice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,14 +156,14 @@ final class RunInNamespaces {
   }
 
   private String command(List<Fault> faults) {
-    return "holdfast chaos run --seed %d --for %ds --faults %s%s%s%s"
-        .formatted(
+    return Advice.command(
+            "holdfast chaos run --seed %d --for %ds --faults %s",
             options.seed(),
             options.time().toSeconds(),
-            String.join(",", faults.stream().map(Fault::name).toList()),
-            options.region() ? " --region" : "",
-            options.signed() ? " --signed" : "",
-            options.staged() ? " --staged" : "");
+            String.join(",", faults.stream().map(Fault::name).toList()))
+        + (options.region() ? " --region" : "")
+        + (options.signed() ? " --signed" : "")
+        + (options.staged() ? " --staged" : "");
   }
 
   private static WorkSeries series(ClusterRun.Recorded recorded, Work work) {

@@ -7,7 +7,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.PrintableWriter;
 import dev.holdfast.cli.console.ReaderGoneException;
 import dev.holdfast.cli.console.StandardOutput;
-import dev.holdfast.server.translation.Advice;
+import dev.holdfast.mapping.Advice;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The one command that gets a change past the guards that refuse it. Nodes, enactors and commands
 /// take its wording from here, so an operator reads the same in an error, a log and the console.
@@ -30,7 +31,7 @@ public final class OverrideAdvice {
   }
 
   private static String commandForPlan(String plan) {
-    return "holdfast override grant --plan %s --reason TEXT".formatted(plan);
+    return Advice.command("holdfast override grant --plan %s --reason TEXT", plan);
   }
 
   /// For a write that is neither a plan nor a command, such as a DNS update or a failover.
@@ -40,13 +41,15 @@ public final class OverrideAdvice {
     return toRun(commandForNames(needed) + (forEnactors ? " --for-enactors" : ""));
   }
 
-  /// Commands stand in single quotes, so a wildcard gets double ones against the shell.
+  /// Commas separate the names, so a comma within a name is written as its DNS escape.
   public static String commandForNames(NeededOverride needed) {
-    String names = String.join(",", needed.getEndpointsList());
-    return "holdfast override grant --rule %s --at %s --for 10m --reason TEXT"
-        .formatted(
-            String.join(",", needed.getRulesList()),
-            names.matches("[\\w.,/-]+") ? names : '"' + names + '"');
+    String names =
+        needed.getEndpointsList().stream()
+            .map(name -> name.replace(",", "\\044"))
+            .collect(Collectors.joining(","));
+    return Advice.command(
+        "holdfast override grant --rule %s --at %s --for 10m --reason TEXT",
+        String.join(",", needed.getRulesList()), names);
   }
 
   private static String toRun(String command) {

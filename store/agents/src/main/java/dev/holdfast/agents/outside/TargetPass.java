@@ -1,6 +1,7 @@
 package dev.holdfast.agents.outside;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.v1.LiveEndpoint;
@@ -281,8 +282,11 @@ public final class TargetPass {
     notices.addAll(held.unwritable(live));
     if (changed.isEmpty() && store.needsSignatures()) {
       notices.add(
-          "The nodes sign %s, but this provider gets no signatures. Once the parent has a DS record, validating resolvers reject the provider's answers. Make the server a secondary, or run 'holdfast zone sign %s --ignore-targets' if no such resolver asks it."
-              .formatted(zone, zone));
+          "The nodes sign %s, but this provider gets no signatures. Once the parent has a DS record, validating resolvers reject the provider's answers. "
+                  .formatted(zone)
+              + Advice.command(
+                  "Make the server a secondary, or run 'holdfast zone sign %s --ignore-targets' if no such resolver asks it.",
+                  zone));
     }
     live.endpoints()
         .forEach((owner, one) -> {

@@ -2,6 +2,7 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
@@ -103,7 +104,8 @@ public record CloneBranches(FilesHistory history, String required, Optional<Bran
     if (!isStrict() || (labelled.branch().equals(required) && !isEdited)) {
       return Optional.empty();
     }
-    String rule = "--branch %s publishes only clean commits of that branch".formatted(required);
+    String rule =
+        Advice.command("--branch %s publishes only clean commits of that branch", required);
     if (labelled.number() > 0) {
       return Optional.of(
           rule + ", and the files have a version number. Remove holdfast.version, or the option");
@@ -122,7 +124,9 @@ public record CloneBranches(FilesHistory history, String required, Optional<Bran
         labelled.branch().equals(required)
             ? "%s, and the files differ from commit %s. Commit and push the edit, or discard it with 'git restore'"
                 .formatted(rule, commit)
-            : "%s, and commit %s is not on it. Merge and push the commit, or move the clone back with 'git checkout -B %s origin/%3$s'"
-                .formatted(rule, commit, required));
+            : "%s, and commit %s is not on it. ".formatted(rule, commit)
+                + Advice.command(
+                    "Merge and push the commit, or move the clone back with 'git checkout -B %s %s'",
+                    required, "origin/" + required));
   }
 }

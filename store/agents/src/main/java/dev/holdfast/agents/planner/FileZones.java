@@ -4,6 +4,7 @@ import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -125,17 +125,18 @@ public final class FileZones {
 
   /// The command that creates a zone, with the name servers that the files give it.
   public static String createCommand(DomainName zone, PlannedContents files) {
-    return "holdfast zone create %s --name-server %s"
-        .formatted(
-            zone,
-            Optional.ofNullable(files.endpoints().get(zone))
-                .filter(apex -> apex.has(RecordType.NS))
-                .or(() -> delegation(zone, files))
-                .flatMap(sets -> sets.find(RecordType.NS))
-                .map(set ->
-                    set.rdata().stream()
-                        .map(server -> DomainName.fromWire(server.toBytes()).toString())
-                        .collect(Collectors.joining(" --name-server ")))
-                .orElse("NAME"));
+    List<String> servers =
+        Optional.ofNullable(files.endpoints().get(zone))
+            .filter(apex -> apex.has(RecordType.NS))
+            .or(() -> delegation(zone, files))
+            .flatMap(sets -> sets.find(RecordType.NS))
+            .map(set ->
+                set.rdata().stream()
+                    .map(server -> DomainName.fromWire(server.toBytes()).toString())
+                    .toList())
+            .orElse(List.of("NAME"));
+    return Advice.command(
+        "holdfast zone create %s" + " --name-server %s".repeat(servers.size()),
+        Stream.concat(Stream.of(zone), servers.stream()).toArray());
   }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Branch;
@@ -776,7 +777,10 @@ public final class FollowedHeads {
             membership
                 .filter(it -> !it.isCertain())
                 .map(it ->
-                    "The plan files share only some names with source %s, so no name is retired. Restart the planner with --source %s if they are the same team's files, or else with a new name."
-                        .formatted(it.source(), it.source())));
+                    "The plan files share only some names with source %s, so no name is retired. "
+                            .formatted(it.source())
+                        + Advice.command(
+                            "Restart the planner with --source %s if they are the same team's files, or else with a new name.",
+                            it.source())));
   }
 }

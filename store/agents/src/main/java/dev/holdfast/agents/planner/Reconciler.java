@@ -6,6 +6,7 @@ import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;
 import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.reports.EndpointStatus.Waiting;
 import dev.holdfast.protocol.state.Command;
@@ -212,8 +213,9 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         ? Optional.of(
             ReconcileResult.leave(
                 Cause.NEWER_FILES,
-                "A planner of an earlier release has planned it from files that may be newer. Update these files or, if they are the newest, run 'holdfast source accept %s'"
-                    .formatted(known.heads().source())))
+                Advice.command(
+                    "A planner of an earlier release has planned it from files that may be newer. Update these files or, if they are the newest, run 'holdfast source accept %s'",
+                    known.heads().source())))
         : Optional.empty();
   }
 

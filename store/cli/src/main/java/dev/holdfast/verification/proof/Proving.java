@@ -2,6 +2,7 @@ package dev.holdfast.verification.proof;
 
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.proof.Proof;
 import dev.holdfast.spec.proof.ProofText;
@@ -28,7 +29,7 @@ final class Proving {
     } finally {
       progress.clear();
     }
-    out.print(ProofText.of(proof, "holdfast check " + RandomWalks.quoted(name)));
+    out.print(ProofText.of(proof, Advice.command("holdfast check %s", name)));
     out.flush();
     return proof.isComplete() ? ExitCode.DONE : ExitCode.REFUSED;
   }

@@ -2,6 +2,7 @@ package dev.holdfast.verification.proof;
 
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.spec.Exploration;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.story.CounterexampleFinder;
@@ -19,20 +20,20 @@ record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
 
   /// Explores configurations of the specification.
   ExitCode run(List<Model> models) throws InterruptedException {
-    return run(models, Model::name);
+    return run(models, model -> Advice.command("holdfast check %s", model.name()));
   }
 
   /// Explores one configuration with the user's own constants, or a file of the user.
   ExitCode run(String name, Model model, Map<String, String> constants)
       throws InterruptedException {
-    StringBuilder arguments = new StringBuilder(quoted(name));
+    StringBuilder command = new StringBuilder(Advice.command("holdfast check %s", name));
     constants.forEach(
-        (constant, value) -> arguments.append(" --set ").append(quoted(constant + "=" + value)));
-    return run(List.of(model), _ -> arguments.toString());
+        (constant, value) -> command.append(Advice.command(" --set %s", constant + "=" + value)));
+    return run(List.of(model), _ -> command.toString());
   }
 
-  /// @param arguments those that select a model alone
-  private ExitCode run(List<Model> models, Function<Model, String> arguments)
+  /// @param command the command that selects a model alone
+  private ExitCode run(List<Model> models, Function<Model, String> command)
       throws InterruptedException {
     int width = models.stream().mapToInt(model -> model.name().length()).reduce(13, Math::max);
     String line = "%-" + width + "s  %-7s %9s  %s\n";
@@ -46,7 +47,7 @@ record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
             result -> {
               print(row(line, result));
               if (!result.holds()) {
-                print(finding(result, arguments.apply(result.model())));
+                print(finding(result, command.apply(result.model())));
               }
             });
     print("\n" + conclusion(results, models.size()));
@@ -63,7 +64,7 @@ record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
             .collect(Collectors.joining(" ")));
   }
 
-  private String finding(Exploration.Result result, String arguments) {
+  private String finding(Exploration.Result result, String command) {
     String steps =
         switch (CounterexampleFinder.describe(result)) {
           case CounterexampleText.Found found -> {
@@ -72,8 +73,10 @@ record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
           }
           case CounterexampleText.Missing(String why) -> why + "\n";
         };
-    return "\n%s\nTo repeat this: holdfast check %s --explore %s --seed %d\n\n"
-        .formatted(steps, arguments, Durations.print(time), seed);
+    return "\n%s\nTo repeat this: %s\n\n"
+        .formatted(
+            steps,
+            command + Advice.command(" --explore %s --seed %d", Durations.print(time), seed));
   }
 
   private static String conclusion(List<Exploration.Result> results, int models) {
@@ -86,11 +89,6 @@ record RandomWalks(Duration time, long seed, PrintWriter out, Picture picture) {
             ? ""
             : "The time was enough for %d of the %d configurations. Another seed selects others.\n"
                 .formatted(results.size(), models));
-  }
-
-  /// The word as a POSIX shell reads it.
-  static String quoted(String word) {
-    return word.matches("[\\w./=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private void print(String text) {

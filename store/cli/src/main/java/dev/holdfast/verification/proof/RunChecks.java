@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.spec.Check;
 import dev.holdfast.spec.CheckException;
 import dev.holdfast.spec.CheckResult;
@@ -231,8 +232,10 @@ public final class RunChecks implements Callable<Integer> {
   private ExitCode answer(Picture picture) throws IOException, InterruptedException {
     if (export.isPresent()) {
       print(
-          "Wrote %d files. To check one of them: holdfast check %s\n"
-              .formatted(Model.export(export.get()), export.get().resolve("Holdfast.cfg")));
+          "Wrote %d files. ".formatted(Model.export(export.get()))
+              + Advice.command(
+                  "To check one of them: holdfast check %s\n",
+                  export.get().resolve("Holdfast.cfg")));
       return ExitCode.DONE;
     }
     if (!traceFiles.isEmpty()) {
@@ -346,7 +349,7 @@ public final class RunChecks implements Callable<Integer> {
     if (checked == every) {
       return "";
     }
-    String module = name.map(" "::concat).orElse("");
+    String module = name.map(it -> Advice.command(" %s", it)).orElse("");
     StringBuilder text =
         new StringBuilder(
             "This run left out %d of the %d configurations%s.\n"

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.certs;
 
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.server.certificate.IssuedCertificate;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,18 +53,13 @@ final class IssueClient implements Callable<Integer> {
     spec.commandLine()
         .getOut()
         .println(
-            """
-            Created the certificate of %s, valid until %s. Use it with these options:
-              --ca %s/ca.crt --cert %s/%s.crt --key %s/%s.key\
-            """
-                .formatted(
-                    name,
-                    CertOptions.end(issued.certificate()),
-                    options.directory(),
-                    options.directory(),
-                    name,
-                    options.directory(),
-                    name));
+            "Created the certificate of %s, valid until %s. Use it with these options:\n"
+                    .formatted(name, CertOptions.end(issued.certificate()))
+                + Advice.command(
+                    "  --ca %s --cert %s --key %s",
+                    options.directory().resolve("ca.crt"),
+                    options.directory().resolve(name + ".crt"),
+                    options.directory().resolve(name + ".key")));
     return ExitCode.DONE.code();
   }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.cli.condition;
 
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
-import dev.holdfast.server.translation.Advice;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionKind;

@@ -8,7 +8,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.server.translation.Advice;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ListConditionsRequest;
 import dev.holdfast.v1.ListConditionsResponse;

@@ -145,7 +145,8 @@ record ClusterFiles(
     %1$sHOLDFAST_CERT_FILE='%3$s/%4$s.crt'
     %1$sHOLDFAST_KEY_FILE='%3$s/%4$s.key'
     """
-        .formatted(prefix, addresses(GRPC, ","), certificates, caller);
+        .formatted(
+            prefix, addresses(GRPC, ","), certificates.toString().replace("'", "'\\''"), caller);
   }
 
   private String prometheus() {

@@ -5,6 +5,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Hosts;
 import dev.holdfast.cli.console.UserName;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.Network;
 import dev.holdfast.server.certificate.CertificateAuthority;
 import java.nio.file.Files;
@@ -118,11 +119,16 @@ final class CreateConfig implements Callable<Integer> {
             """
             Created cluster %1$s in %2$s:
               %3$s: the files of each node, for /etc/holdfast on its machine
-              %4$s.env: your access. Use it with: . %2$s/%4$s.env
+              %4$s.env: your access. Use it with: %5$s
               prometheus: the configuration of Prometheus
               ca: the certificate authority. Keep ca.key secret, and away from the nodes\
             """
-                .formatted(cluster, target, String.join(", ", hosts.keySet()), admin));
+                .formatted(
+                    cluster,
+                    target,
+                    String.join(", ", hosts.keySet()),
+                    admin,
+                    Advice.command(". %s", target.resolve(admin + ".env"))));
     return ExitCode.DONE.code();
   }
 

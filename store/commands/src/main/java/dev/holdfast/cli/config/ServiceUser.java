@@ -1,6 +1,7 @@
 package dev.holdfast.cli.config;
 
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,9 +45,9 @@ record ServiceUser(String name, Path owned) {
       Program.Result result = Program.of(command).discardOutput().runWithSeparateErrors();
       if (result.exitCode() != 0) {
         throw CommandException.usage(
-            ("%1$s%nThe node runs as the user %2$s, the owner of %3$s. Give it access:"
-                    + " chown %2$s FILE")
-                .formatted(result.errors().strip(), name, owned));
+            "%s%nThe node runs as the user %s, the owner of %s. Give it access: %s"
+                .formatted(
+                    result.errors().strip(), name, owned, Advice.command("chown %s FILE", name)));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot check the files as the user " + name, e);

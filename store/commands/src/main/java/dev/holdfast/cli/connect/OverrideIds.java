@@ -28,9 +28,11 @@ final class OverrideIds implements IParameterPreprocessor {
     if (MEANT_AS_IDS.matcher(value).matches() && !IDS.matcher(value).matches()) {
       throw new ParameterException(
           command.commandLine(),
-          "--override %s. Give the ids that 'holdfast override grant' has printed, separated by commas, or leave the option out."
+          "%s. Give the ids that 'holdfast override grant' has printed, separated by commas, or leave the option out."
               .formatted(
-                  value.isBlank() ? "is empty" : "has the invalid ids '%s'".formatted(value)));
+                  value.isBlank()
+                      ? "--override is empty"
+                      : "--override has the invalid ids '%s'".formatted(value)));
     }
     return false;
   }

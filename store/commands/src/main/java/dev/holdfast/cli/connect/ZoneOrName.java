@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.NotPermittedException;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.GetGuardsRequest;
 import dev.holdfast.v1.ReadOptions;
@@ -43,8 +44,8 @@ public record ZoneOrName(String zone, String name) {
         .filter(ZoneOrName::isZone)
         .ifPresent(it ->
             console.note(
-                "This covers only the apex of the zone. For all its names, give '%s %s' instead."
-                    .formatted(option, it.zone())));
+                "This covers only the apex of the zone. For all its names, give '%s' instead."
+                    .formatted(Advice.command(option + " %s", it.zone()))));
   }
 
   public boolean isZone() {

@@ -17,6 +17,7 @@ import dev.holdfast.client.ThrottledException;
 import dev.holdfast.client.UnauthenticatedException;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.tls.UnusableTlsException;
@@ -99,7 +100,7 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
       return "";
     }
     return command.optionsMap().containsKey("--request-id")
-        ? " Add --request-id %s to the same command.".formatted(unknown.requestId())
+        ? Advice.command(" Add --request-id %s to the same command.", unknown.requestId())
         : " Running the command again is safe as well: it begins anew, with a new generation.";
   }
 

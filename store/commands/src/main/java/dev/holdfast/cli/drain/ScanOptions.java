@@ -150,7 +150,8 @@ final class ScanOptions {
       long id = survey.getDrain().getId();
       console.note(
           "Only the first %d of %d names are listed. To see all, %s --limit %d."
-              .formatted(limit, all, id == 0 ? "add" : "run holdfast drains " + id, all));
+              .formatted(
+                  limit, all, id == 0 ? "add" : "run holdfast drains %d".formatted(id), all));
     }
     if (survey.getSummary().getPartial()) {
       console.note("The drain also covers names that you may not read. They are not counted.");

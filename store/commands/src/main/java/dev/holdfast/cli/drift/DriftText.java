@@ -6,10 +6,10 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.server.reason.ReasonText;
-import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.v1.DriftCount;
@@ -183,9 +183,12 @@ public final class DriftText {
       notes.add(
           """
           Planner %s is stuck or gone, so it follows neither its files nor its health checks. Its zones: %s
-            Restart it. If it has stopped for good, run: holdfast drift --forget '%s'\
+            Restart it. If it has stopped for good, run: %s\
           """
-              .formatted(name, zones(planner, ZONES_IN_NOTE), name.replace("'", "'\\''")));
+              .formatted(
+                  name,
+                  zones(planner, ZONES_IN_NOTE),
+                  Advice.command("holdfast drift --forget '%s'", name)));
     }
     if (planner.getEarlierRelease()) {
       notes.add(
@@ -218,7 +221,7 @@ public final class DriftText {
         && !planner.getSourceBranch().isEmpty()
         && !clone.getBranch().equals(planner.getSourceBranch())) {
       notes.add(
-          "Planner %s %s %s, but the production branch of source %s is %s.\n  %s If the source has the wrong branch, run: holdfast source branch %s '%s'"
+          "Planner %s %s %s, but the production branch of source %s is %s.\n  %s If the source has the wrong branch, run: %s"
               .formatted(
                   name,
                   clone.getStrict() ? "runs with --branch" : "has checked out the branch",
@@ -228,8 +231,8 @@ public final class DriftText {
                   clone.getStrict()
                       ? "Correct its option."
                       : "Check out the production branch in its clone.",
-                  planner.getSource(),
-                  clone.getBranch().replace("'", "'\\''")));
+                  Advice.command(
+                      "holdfast source branch %s '%s'", planner.getSource(), clone.getBranch())));
     }
     if (clone.hasFetchedCommit()) {
       notes.add(

@@ -10,6 +10,7 @@ import dev.holdfast.client.ZoneExport;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileWriter;
 import dev.holdfast.file.AtomicFile;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.ExportChunk;
 import dev.holdfast.v1.ExportZoneRequest;
 import java.io.IOException;
@@ -98,8 +99,10 @@ public final class ExportZone extends ClusterCommand {
                 file.get()));
     if (before.isPresent() && !before.equals(ownership(file.get()))) {
       console.note(
-          "The file belonged to %1$s, which this user cannot assign. If its readers lack access, run chown %1$s %2$s as root, and check the mode."
-              .formatted(before.get(), file.get()));
+          "The file belonged to %s, which this user cannot assign. ".formatted(before.get())
+              + Advice.command(
+                  "If its readers lack access, run chown %s %s as root, and check the mode.",
+                  before.get(), file.get()));
     }
     LostWeights.in(exported).ifPresent(console::note);
   }

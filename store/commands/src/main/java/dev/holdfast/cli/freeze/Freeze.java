@@ -70,7 +70,7 @@ public final class Freeze extends ClusterCommand {
         response,
         () ->
             EffectText.after(
-                FreezeText.begun(held.text() + " " + held.verb(), held.arguments()),
+                FreezeText.begun(held.text() + " " + held.verb(), held.unfreeze()),
                 response.getHeader()));
     return ExitCode.DONE;
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.freeze;
 
+import dev.holdfast.mapping.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -37,12 +38,14 @@ final class HeldOptions {
     return zone.isEmpty() ? String.join(", ", names) : "Zone " + zone;
   }
 
-  /// The same as arguments of a command.
-  String arguments() {
+  /// The command that ends the freeze.
+  String unfreeze() {
     if (store) {
-      return "--store";
+      return "holdfast unfreeze --store";
     }
-    return zone.isEmpty() ? String.join(" ", names) : "--zone " + zone;
+    return zone.isEmpty()
+        ? Advice.command("holdfast unfreeze %s", names)
+        : Advice.command("holdfast unfreeze --zone %s", zone);
   }
 
   String verb() {

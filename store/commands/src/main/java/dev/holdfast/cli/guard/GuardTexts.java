@@ -1,5 +1,6 @@
 package dev.holdfast.cli.guard;
 
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.GuardSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ final class GuardTexts {
   static String options(GuardSettings settings) {
     List<String> options = new ArrayList<>();
     if (settings.hasMinAddresses()) {
-      options.add("--min-addresses " + settings.getMinAddresses());
+      options.add("--min-addresses %d".formatted(settings.getMinAddresses()));
     }
     if (settings.hasMaxRemovalPercent()) {
       options.add("--max-removal %d%%".formatted(settings.getMaxRemovalPercent()));
@@ -34,22 +35,23 @@ final class GuardTexts {
               .formatted(settings.getMaxEndpointsChangedPercent(), window));
     }
     if (settings.hasMaxEndpointsChangedFloor()) {
-      options.add("--change-floor " + settings.getMaxEndpointsChangedFloor());
+      options.add("--change-floor %d".formatted(settings.getMaxEndpointsChangedFloor()));
     }
     if (settings.hasTtlRange()) {
       options.add(
-          "--ttl-range %s..%s"
-              .formatted(
-                  time(settings.getTtlRange().getMinSeconds()),
-                  time(settings.getTtlRange().getMaxSeconds())));
+          Advice.command(
+              "--ttl-range %s..%s",
+              time(settings.getTtlRange().getMinSeconds()),
+              time(settings.getTtlRange().getMaxSeconds())));
     }
     if (settings.hasFamilies()) {
       options.add(settings.getFamilies() ? "--families" : "--no-families");
     }
     if (settings.hasAllowedNetworks()) {
       options.add(
-          "--allowed-networks "
-              + String.join(",", settings.getAllowedNetworks().getNetworksList()));
+          Advice.command(
+              "--allowed-networks %s",
+              String.join(",", settings.getAllowedNetworks().getNetworksList())));
     }
     return String.join(" ", options);
   }

@@ -3,7 +3,7 @@ package dev.holdfast.cli.health;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.drain.DrainText;
-import dev.holdfast.server.translation.Advice;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.ListBackendsRequest;

@@ -3,6 +3,7 @@ package dev.holdfast.cli.importing;
 import dev.holdfast.agents.primary.PrimaryServer;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.FreezePurpose;
 import dev.holdfast.v1.FreezeRequest;
@@ -22,7 +23,7 @@ record ImportFreeze(HoldfastClient client, String zone, FreezePurpose purpose, S
   private static final String IMPORT_REASON =
       "only 'holdfast zone import --freeze' changes this zone";
   private static final String FOLLOWING_BEGINS = "follows ";
-  private static final String FOLLOWING_ENDS = "; 'holdfast zone take-over %s' ends this";
+  private static final String FOLLOWING_ENDS = "; 'holdfast zone take-over ZONE' ends this";
 
   /// The freeze of `holdfast zone import --freeze`.
   static ImportFreeze ofImport(HoldfastClient client, String zone) {
@@ -31,19 +32,24 @@ record ImportFreeze(HoldfastClient client, String zone, FreezePurpose purpose, S
 
   /// The freeze of `holdfast zone follow`.
   static ImportFreeze ofFollower(HoldfastClient client, String zone, PrimaryServer primary) {
-    String reason = FOLLOWING_BEGINS + primary + FOLLOWING_ENDS.formatted(zone);
+    String reason = FOLLOWING_BEGINS + primary + followingEnds(zone);
     return new ImportFreeze(client, zone, FreezePurpose.FREEZE_PURPOSE_FOLLOWING, reason);
   }
 
+  private static String followingEnds(String zone) {
+    return Advice.of(FOLLOWING_ENDS).with("ZONE", zone).text();
+  }
+
   /// The purpose of a zone's freeze. Releases before format 6 store none, and their freezes can be
-  /// recognised only by the exact reasons that they wrote.
+  /// recognised only by the exact reasons that they wrote, in which the zone has no quotes.
   static FreezePurpose purposeOf(FreezeInForce freeze) {
     if (freeze.getPurpose() != FreezePurpose.FREEZE_PURPOSE_UNSPECIFIED) {
       return freeze.getPurpose();
     }
     String reason = freeze.getReason();
     if (reason.startsWith(FOLLOWING_BEGINS)
-        && reason.endsWith(FOLLOWING_ENDS.formatted(freeze.getZone()))) {
+        && (reason.endsWith(followingEnds(freeze.getZone()))
+            || reason.endsWith(FOLLOWING_ENDS.replace("ZONE", freeze.getZone())))) {
       return FreezePurpose.FREEZE_PURPOSE_FOLLOWING;
     }
     return reason.equals(IMPORT_REASON)

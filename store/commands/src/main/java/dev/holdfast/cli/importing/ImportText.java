@@ -112,8 +112,8 @@ final class ImportText {
     }
     if (replace && !missing.isEmpty()) {
       lines.add(
-          "To delete only what is shown here: --replace --unchanged-since "
-              + difference.revision());
+          "To delete only what is shown here: --replace --unchanged-since %d"
+              .formatted(difference.revision()));
     }
     return String.join("\n", lines);
   }

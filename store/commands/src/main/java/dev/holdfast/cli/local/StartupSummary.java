@@ -2,6 +2,7 @@ package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.running.DataDirectory;
+import dev.holdfast.mapping.Advice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,16 +31,16 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
             taken.toMillis() / 1000.0,
             addresses(),
             ports.base() + 11,
-            invoked,
+            program(),
             servers(),
-            invoked,
+            program(),
             servers(),
-            invoked,
+            program(),
             shown(directory.plans().resolve(DataDirectorySetup.PLAN_FILE)),
             backends() + path(),
             detached
                 ? "The cluster runs in the background. To stop it: %s down%s"
-                    .formatted(invoked, data())
+                    .formatted(program(), data())
                 : "Press Ctrl-C to stop the cluster. The data is kept.");
   }
 
@@ -68,22 +69,22 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
 
   /// How to see a health check at work, if the directory has the example.
   private String backends() {
-    String file = shown(ExampleBackends.directory(directory).resolve(ExampleBackends.FIRST));
+    Path file = shown(ExampleBackends.directory(directory).resolve(ExampleBackends.FIRST));
     return ExampleBackends.exist(directory)
         ? """
 
         %s, and its address leaves the answer within 7 s:
           dig @127.0.0.1 -p %d web.eu.example. A +short
-          rm %s       # stops it
-          touch %s    # starts it again; its address is back within 10 s
+          %s       # stops it
+          %s    # starts it again; its address is back within 10 s
         """
             .formatted(
                 ExampleBackends.canAllRun()
                     ? "Three small web servers are the pool of web.eu.example. Stop one"
                     : "This machine has one loopback address, so only the first of the three addresses of web.eu.example. has a web server and a check.\nStop that server",
                 ports.base() + 11,
-                file,
-                file)
+                Advice.command("rm %s", file),
+                Advice.command("touch %s", file))
         : "";
   }
 
@@ -96,8 +97,9 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
                 .contains(home.toString());
     return isOnPath
         ? ""
-        : "\nTo call it as 'holdfast', as the manual does:\n  export PATH='%s':\"$PATH\"\n"
-            .formatted(home.toString().replace("'", "'\\''"));
+        : Advice.command(
+            "\nTo call it as 'holdfast', as the manual does:\n  export PATH='%s':\"$PATH\"\n",
+            home);
   }
 
   private Table table() {
@@ -110,18 +112,23 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
 
   private String console() {
     return isProtected
-        ? "https://%s/console (sign in with the token that '%s access token create web --for %s%s' prints)"
-            .formatted(ports.http(1), invoked, CertificateSetup.operator(), data())
+        ? "https://%s/console (sign in with the token that '%s' prints)"
+            .formatted(
+                ports.http(1),
+                Advice.command(
+                        "%s access token create web --for %s", invoked, CertificateSetup.operator())
+                    + data())
         : "http://%s/console".formatted(ports.http(1));
   }
 
   private String certificates() {
     return isProtected
-        ? "certs  %s: commands started here use operator.crt; '%s certs client NAME --directory %s' creates others, 'holdfast access grant' gives them roles"
+        ? "certs  %s: commands started here use operator.crt; '%s' creates others, 'holdfast access grant' gives them roles"
             .formatted(
                 directory.certificates().directory(),
-                invoked,
-                shown(directory.certificates().directory()))
+                Advice.command(
+                    "%s certs client NAME --directory %s",
+                    invoked, shown(directory.certificates().directory())))
         : "INSECURE: nothing is encrypted, and anyone who can reach these ports may do anything";
   }
 
@@ -131,11 +138,17 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
   }
 
   private String data() {
-    return directory.equals(DataDirectory.standard()) ? "" : " --data " + shown(directory.path());
+    return directory.equals(DataDirectory.standard())
+        ? ""
+        : Advice.command(" --data %s", shown(directory.path()));
   }
 
-  private static String shown(Path path) {
+  private String program() {
+    return Advice.command("%s", invoked);
+  }
+
+  private static Path shown(Path path) {
     Path here = Path.of("").toAbsolutePath();
-    return (path.startsWith(here) ? here.relativize(path) : path).toString();
+    return path.startsWith(here) ? here.relativize(path) : path;
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.cli.member;
 
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.Membership;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -43,7 +44,8 @@ final class AddMember extends MemberCommand {
     console.show(
         after,
         () ->
-            "%s has caught up and is a learner. To make it a voter: holdfast cluster promote %s"
-                .formatted(request.getNodeId(), request.getNodeId()));
+            "%s has caught up and is a learner. ".formatted(request.getNodeId())
+                + Advice.command(
+                    "To make it a voter: holdfast cluster promote %s", request.getNodeId()));
   }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -41,7 +42,9 @@ final class ReleaseZones extends ClusterCommand {
           "%s is released at %s: %s removed."
               .formatted(zone, target, Texts.counted(removed, "marker")));
     }
-    console.note("If the store has no other zones there, also run: holdfast target forget " + name);
+    console.note(
+        Advice.command(
+            "If the store has no other zones there, also run: holdfast target forget %s", name));
     return ExitCode.DONE;
   }
 }

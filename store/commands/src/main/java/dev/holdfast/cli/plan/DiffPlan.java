@@ -16,6 +16,7 @@ import dev.holdfast.cli.plan.ReviewComment.Entry;
 import dev.holdfast.cli.plan.ReviewComment.Kind;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.state.Command.Desired;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Membership;
@@ -234,14 +235,15 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     if (diff.getWouldEnactCount() == 0 || DiffText.isRefusedAsAWhole(diff, atomic)) {
       return "";
     }
-    List<String> words = new ArrayList<>(List.of("holdfast plan enact " + generation));
-    words.addAll(names);
-    if (atomic) {
-      words.add("--atomic");
-    }
-    overrides.ids().forEach(id -> words.add("--override " + id));
-    words.add("--reviewed " + Digests.print(diff.getReviewDigest()));
-    return "\nTo do exactly this: " + String.join(" ", words);
+    List<Object> operands = new ArrayList<>(List.of(generation));
+    operands.addAll(names);
+    String options =
+        (atomic ? " --atomic" : "")
+            + overrides.ids().stream()
+                .map(" --override %d"::formatted)
+                .collect(Collectors.joining())
+            + Advice.command(" --reviewed %s", Digests.print(diff.getReviewDigest()));
+    return "\nTo do exactly this: " + Advice.command("holdfast plan enact %s" + options, operands);
   }
 
   private DiffPlanRequest request(String token) {

@@ -18,6 +18,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.format.Feature;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
@@ -229,8 +230,9 @@ final class SubmitPlan extends ClusterCommand {
     }
     console.note("Warning: " + lines);
     console.note(
-        "They are submitted all the same, as a manual change. With --source %s, the store refuses such files."
-            .formatted(outdated.source()));
+        Advice.command(
+            "They are submitted all the same, as a manual change. With --source %s, the store refuses such files.",
+            outdated.source()));
   }
 
   private ExitCode submitVersion(

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.records;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.RecordSet;
 import java.util.List;
@@ -27,19 +28,25 @@ final class AliasAdvice {
             .toList();
     String name = refused.getName();
     if (types.contains(ALIAS)) {
-      return "%s is an alias (CNAME), so it cannot have other records. To replace the alias, put addresses there first:%n  holdfast records put %s %d A ADDRESS"
-          .formatted(name, name, refused.getTtlSeconds());
+      return "%s is an alias (CNAME), so it cannot have other records. To replace the alias, put addresses there first:%n  %s"
+          .formatted(name, puttingAddresses(refused));
     }
     if (types.contains(NAME_SERVERS)) {
-      return "%s has name servers, so it cannot be an alias. Put the addresses of %s there:%n  holdfast records put %s %d A ADDRESS"
-          .formatted(name, refused.getValues(0), name, refused.getTtlSeconds());
+      return "%s has name servers, so it cannot be an alias. Put the addresses of %s there:%n  %s"
+          .formatted(name, refused.getValues(0), puttingAddresses(refused));
     }
     return "%s has records of type %s, and an alias (CNAME) must be the only record of its name. To replace them in one step (for several names at once, see 'holdfast records transact'):%n  %s"
         .formatted(name, String.join(", ", types), replacing(refused));
   }
 
+  private static String puttingAddresses(RecordSet set) {
+    return Advice.command(
+        "holdfast records put %s %d A ADDRESS", set.getName(), set.getTtlSeconds());
+  }
+
   private static String replacing(RecordSet alias) {
-    return "holdfast records put %s %d %s %s --replace"
-        .formatted(alias.getName(), alias.getTtlSeconds(), alias.getType(), alias.getValues(0));
+    return Advice.command(
+        "holdfast records put %s %d %s %s --replace",
+        alias.getName(), alias.getTtlSeconds(), alias.getType(), alias.getValues(0));
   }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.WildcardAnswer;
@@ -72,11 +73,13 @@ final class GetRecords extends ClusterCommand {
     for (WildcardAnswer it : response.getWildcardsList()) {
       unanswered.remove(it.getName());
       console.note(
-          "%s has no records of its own, and %s answers for it. See 'holdfast explain %s'."
-              .formatted(
-                  it.getName(),
-                  it.getWildcard().isEmpty() ? "a wildcard" : "the wildcard " + it.getWildcard(),
-                  it.getName()));
+          "%s has no records of its own, and %s answers for it. "
+                  .formatted(
+                      it.getName(),
+                      it.getWildcard().isEmpty()
+                          ? "a wildcard"
+                          : "the wildcard " + it.getWildcard())
+              + Advice.command("See 'holdfast explain %s'.", it.getName()));
     }
     unanswered.forEach(name -> console.note("Nothing was ever live at " + name));
     return response.getMissingCount() == 0 ? ExitCode.DONE : ExitCode.REFUSED;

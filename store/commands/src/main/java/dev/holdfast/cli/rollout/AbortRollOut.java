@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AbortRollOutResponse;
 import dev.holdfast.v1.OperatorAction;
@@ -62,8 +63,8 @@ public final class AbortRollOut extends ClusterCommand {
       return ExitCode.DONE;
     }
     console.note(
-        "%s could not be restored. 'holdfast rollout show %s' lists them."
-            .formatted(RollOutText.names(result.getNotRestoredCount()), zone));
+        "%s could not be restored. ".formatted(RollOutText.names(result.getNotRestoredCount()))
+            + Advice.command("'holdfast rollout show %s' lists them.", zone));
     return ExitCode.REFUSED;
   }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.server.translation.FreezeText;
@@ -114,7 +115,9 @@ final class RollOutText {
       lines.add(
           line(
               "Next",
-              "correct or abandon the plan, then: holdfast rollout resume " + zone.getZone()));
+              Advice.command(
+                  "correct or abandon the plan, then: holdfast rollout resume %s",
+                  zone.getZone())));
     }
     return String.join("\n", lines);
   }
@@ -209,7 +212,7 @@ final class RollOutText {
               needsApproval ? "be approved" : "pass", Durations.print(Duration.ofSeconds(seconds)));
     }
     return needsApproval
-        ? "holdfast rollout approve " + zone.getZone()
+        ? Advice.command("holdfast rollout approve %s", zone.getZone())
         : "the stage passes when an enactor finds that the gate does";
   }
 

@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
@@ -59,8 +60,9 @@ record EditFacts(State state, Route.Hop hop, FactCollector findings) {
     } else {
       findings.fact(
           Kind.LAST_EDIT,
-          "These records were not edited after %s. 'holdfast records history %s' shows earlier changes"
-              .formatted(Phrases.time(change.at()), hop.owner().owner()));
+          "These records were not edited after %s. ".formatted(Phrases.time(change.at()))
+              + Advice.command(
+                  "'holdfast records history %s' shows earlier changes", hop.owner().owner()));
     }
   }
 

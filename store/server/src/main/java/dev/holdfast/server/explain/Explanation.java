@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.dns.lookup.NameMatch;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
@@ -87,8 +88,8 @@ public final class Explanation {
                   .formatted(question(route), Phrases.time(time)))
           .addAllWarnings(warnings)
           .addNextSteps(
-              "'holdfast records history %s' shows the changes that are known."
-                  .formatted(query.name()));
+              Advice.command(
+                  "'holdfast records history %s' shows the changes that are known.", query.name()));
     }
     boolean isUncertain = !guessed.isEmpty();
     return describe(

@@ -5,6 +5,7 @@ import dev.holdfast.contract.DaemonThreads;
 import dev.holdfast.contract.JournalOrder;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.Plural;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.server.journal.Block.Position;
 import dev.holdfast.server.journal.BlockEncoder.Encoded;
@@ -320,8 +321,9 @@ public final class JournalCopy implements AutoCloseable {
     private void giveUp(Peer peer, StatusRuntimeException failed) {
       giveUp(
           peer,
-          "does not answer (%s); start it, or run 'holdfast cluster remove %s' if it is lost"
-              .formatted(failed.getStatus().getCode(), peer.id()));
+          "does not answer (%s); ".formatted(failed.getStatus().getCode())
+              + Advice.command(
+                  "start it, or run 'holdfast cluster remove %s' if it is lost", peer.id()));
     }
 
     private void giveUp(Peer peer, String why) {

@@ -52,25 +52,26 @@ final class Concerns {
             .setKind(next.getKind())
             .setSeverity(next.getSeverity())
             .setTitle("%d more of this kind".formatted(ofKind.size() - MAX_PER_KIND))
-            .setNextStep("See 'holdfast %s'.".formatted(listingCommand(next.getKind())))
+            .setNextStep("See '%s'.".formatted(listingCommand(next.getKind())))
             .build();
     return Stream.concat(ofKind.stream().limit(MAX_PER_KIND), Stream.of(rest));
   }
 
   private static String listingCommand(ConcernKind kind) {
     return switch (kind) {
-      case CONCERN_KIND_NAMES -> "conditions";
-      case CONCERN_KIND_PLANNER, CONCERN_KIND_DRIFT -> "drift";
-      case CONCERN_KIND_ENACTOR -> "target list";
-      case CONCERN_KIND_ROLL_OUT -> "rollout show";
-      case CONCERN_KIND_SIGNING -> "zone signing ZONE";
-      case CONCERN_KIND_UPDATES -> "status --output json";
-      case CONCERN_KIND_SECONDARY -> "zone secondaries";
-      case CONCERN_KIND_EXPIRY -> "status --expiries";
-      case CONCERN_KIND_PLAN -> "plan list --state sealed";
-      case CONCERN_KIND_DRAIN -> "drains";
-      case CONCERN_KIND_FREEZE -> "freezes";
-      case CONCERN_KIND_NODE, CONCERN_KIND_UNSPECIFIED, UNRECOGNIZED -> "status --output json";
+      case CONCERN_KIND_NAMES -> "holdfast conditions";
+      case CONCERN_KIND_PLANNER, CONCERN_KIND_DRIFT -> "holdfast drift";
+      case CONCERN_KIND_ENACTOR -> "holdfast target list";
+      case CONCERN_KIND_ROLL_OUT -> "holdfast rollout show";
+      case CONCERN_KIND_SIGNING -> "holdfast zone signing ZONE";
+      case CONCERN_KIND_UPDATES -> "holdfast status --output json";
+      case CONCERN_KIND_SECONDARY -> "holdfast zone secondaries";
+      case CONCERN_KIND_EXPIRY -> "holdfast status --expiries";
+      case CONCERN_KIND_PLAN -> "holdfast plan list --state sealed";
+      case CONCERN_KIND_DRAIN -> "holdfast drains";
+      case CONCERN_KIND_FREEZE -> "holdfast freezes";
+      case CONCERN_KIND_NODE, CONCERN_KIND_UNSPECIFIED, UNRECOGNIZED ->
+          "holdfast status --output json";
     };
   }
 

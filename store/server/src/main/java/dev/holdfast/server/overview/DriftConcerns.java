@@ -6,11 +6,11 @@ import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.reason.ReasonText;
-import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.DriftCause;

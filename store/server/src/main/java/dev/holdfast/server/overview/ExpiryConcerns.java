@@ -1,7 +1,7 @@
 package dev.holdfast.server.overview;
 
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.server.expiry.Expiries;
-import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.ExpiryKind;

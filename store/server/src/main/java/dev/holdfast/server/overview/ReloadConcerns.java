@@ -1,5 +1,6 @@
 package dev.holdfast.server.overview;
 
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.Severity;
@@ -34,8 +35,9 @@ final class ReloadConcerns {
               "%s needs a restart to apply its configuration file".formatted(id))
           .setCause("A reload cannot change " + String.join(", ", node.getKeysPendingRestartList()))
           .setNextStep(
-              "Run 'holdfast cluster may-stop %s' and restart the node, or undo the change and reload."
-                  .formatted(id));
+              Advice.command(
+                  "Run 'holdfast cluster may-stop %s' and restart the node, or undo the change and reload.",
+                  id));
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.Plural;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
@@ -12,7 +13,6 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
-import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.server.translation.Phrases;
 import dev.holdfast.server.translation.health.ConditionMessages;
@@ -264,8 +264,9 @@ public final class ReasonText {
       case Reason.RollOutRunning(_, var rollOut) ->
           rollOut.copies().containsKey(name.owner().plain())
               ? Explained.of(
-                  "Rollout %d has changed this name, and is in stage %d. 'holdfast rollout abort %s' would undo it"
-                      .formatted(rollOut.id(), rollOut.stage().index() + 1, apex))
+                  "Rollout %d has changed this name, and is in stage %d. "
+                          .formatted(rollOut.id(), rollOut.stage().index() + 1)
+                      + Advice.command("'holdfast rollout abort %s' would undo it", apex))
               : Explained.NOTHING;
       case Reason.WaitingPlan waiting ->
           Explained.of(

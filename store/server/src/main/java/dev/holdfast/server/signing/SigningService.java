@@ -8,6 +8,7 @@ import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.signer.PrivateKey;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.state.Command;
@@ -119,8 +120,9 @@ public final class SigningService extends SigningServiceGrpc.SigningServiceImplB
             .withWarnings(
                 wasEnding
                     ? List.of(
-                        "This has cancelled the unsigning. To start it again: holdfast zone unsign "
-                            + zone)
+                        Advice.command(
+                            "This has cancelled the unsigning. To start it again: holdfast zone unsign %s",
+                            zone))
                     : List.of());
     observer.onNext(
         SignZoneResponse.newBuilder()

@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.access.Scope;
 import dev.holdfast.contract.Plural;
 import dev.holdfast.freeze.Freeze;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.FreezeInForce;
 import java.util.Optional;
@@ -154,15 +155,15 @@ public final class FreezeText {
   /// The answer to `holdfast freeze`.
   ///
   /// @param subject with its verb, such as `Zone example. is`
-  /// @param arguments those that name the subject on the command line
-  public static String begun(String subject, String arguments) {
-    return "%s frozen. To unfreeze: holdfast unfreeze %s".formatted(subject, arguments);
+  /// @param unfreeze the command that ends the freeze
+  public static String begun(String subject, String unfreeze) {
+    return "%s frozen. To unfreeze: %s".formatted(subject, unfreeze);
   }
 
   /// The refusal of a command that finds the freeze before it sends a change.
   public static String refusesZone(String zone, FreezeInForce freeze) {
-    return "Zone %s is frozen: %s. Unfreeze it first: holdfast unfreeze --zone %s"
-        .formatted(zone, freeze.getReason(), zone);
+    return "Zone %s is frozen: %s. ".formatted(zone, freeze.getReason())
+        + Advice.command("Unfreeze it first: holdfast unfreeze --zone %s", zone);
   }
 
   /// The cell in a list of zones.

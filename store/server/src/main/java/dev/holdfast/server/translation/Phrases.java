@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;

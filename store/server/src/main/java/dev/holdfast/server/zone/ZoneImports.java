@@ -3,6 +3,7 @@ package dev.holdfast.server.zone;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Imports zones from a sealed plan, from an open plan, or from contents in the request, which also
@@ -310,14 +310,12 @@ final class ZoneImports {
     }
 
     private static String command(DomainName owner, Zone outer, RecordSet set) {
-      return "holdfast records put %s %d %s %s"
-          .formatted(
-              owner.in(outer.name()),
-              set.ttlSeconds(),
-              set.type(),
-              set.rdata().stream()
-                  .map(value -> RdataText.print(set.type(), value))
-                  .collect(Collectors.joining(" ")));
+      return Advice.command(
+          "holdfast records put %s %d %s %s",
+          owner.in(outer.name()),
+          set.ttlSeconds(),
+          set.type(),
+          set.rdata().stream().map(value -> RdataText.print(set.type(), value)).toList());
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.agents.planfile.yaml.YamlFile;
 import dev.holdfast.agents.planfile.yaml.YamlIncludes;
 import dev.holdfast.agents.planfile.yaml.YamlProblem;
 import dev.holdfast.agents.planfile.yaml.YamlTree;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -167,8 +168,9 @@ public record OctodnsConfiguration(
         remarks.add(
             line,
             "default_ttl",
-            "record sets without a ttl get %d seconds here and not %s; add --default-ttl %s"
-                .formatted(options.defaultTtlSeconds(), seconds, seconds));
+            "record sets without a ttl get %d seconds here and not %s; "
+                    .formatted(options.defaultTtlSeconds(), seconds)
+                + Advice.command("add --default-ttl %s", seconds));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation.plan;
 
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.sources.SoaUpdates;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -63,11 +64,13 @@ public final class SoaTexts {
 
   /// The sentence with the command that gives the zone the fields of the file.
   public static String command(DomainName zone, Soa live, Soa file) {
-    return "To take the file's values, run: holdfast zone set-soa "
-        + quoted(zone.toString())
-        + differing(live, file)
-            .map(it -> " --%s %s".formatted(it.name(), quoted(it.in(file))))
-            .collect(Collectors.joining());
+    List<Part> parts = differing(live, file).toList();
+    String options =
+        parts.stream().map(it -> " --" + it.name() + " %s").collect(Collectors.joining());
+    Object[] values =
+        Stream.concat(Stream.of(zone), parts.stream().map(it -> it.in(file))).toArray();
+    return "To take the file's values, run: "
+        + Advice.command("holdfast zone set-soa %s" + options, values);
   }
 
   /// Why the zone lacks the SOA of a head, with the next step. The result is empty if the zone has
@@ -123,9 +126,5 @@ public final class SoaTexts {
 
   private static Stream<Part> differing(Soa one, Soa other) {
     return PARTS.stream().filter(it -> !it.in(one).equals(it.in(other)));
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Guard.Violation;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -269,15 +270,17 @@ public final class RefusalText {
                   "%s waits for its parent %s of plan %d, which must go live first",
                   it.name(), it.parent(), it.plan())
               .then(
-                  "Enactors add it after the parent. 'holdfast plan diff %d %s' shows what holds the parent"
-                      .formatted(it.plan(), it.parent()));
+                  Advice.command(
+                      "Enactors add it after the parent. 'holdfast plan diff %d %s' shows what holds the parent",
+                      it.plan(), it.parent()));
       case Refusal.WouldHideWildcard it ->
           text(
                   "%s waits, because it would hide the wildcard that answers for %s while that name is held",
                   it.name(), it.held())
               .then(
-                  "Enactors add both names together. 'holdfast explain %s' shows what holds that name"
-                      .formatted(it.held()));
+                  Advice.command(
+                      "Enactors add both names together. 'holdfast explain %s' shows what holds that name",
+                      it.held()));
       case Refusal.DeadAnswer it ->
           text(
                   "%s keeps its working answer, because the plan would leave clients with only backends that are down: %s",
@@ -290,8 +293,9 @@ public final class RefusalText {
                   "%s would get the %s records of plan %d, which %s has rolled back",
                   it.name(), it.type(), it.plan(), it.author())
               .then(
-                  "Correct the plan. If the records are right after all, run 'holdfast records give-back %s'"
-                      .formatted(it.name()));
+                  Advice.command(
+                      "Correct the plan. If the records are right after all, run 'holdfast records give-back %s'",
+                      it.name()));
       case Refusal.NoEarlierContents it when it.kept().isEmpty() -> neverExisted(it.name());
       case Refusal.NoEarlierContents it ->
           text("%s has no earlier record sets", it.name()).then(NOTHING_TO_ROLL_BACK);
@@ -364,7 +368,7 @@ public final class RefusalText {
               .then(showRollOut(it.zone()));
       case Refusal.NeedsApproval it ->
           text("the stages of zone %s need an operator's approval", it.zone())
-              .then("Run 'holdfast rollout approve %s'".formatted(it.zone()));
+              .then(Advice.command("Run 'holdfast rollout approve %s'", it.zone()));
       case Refusal.GateDecides it ->
           text("a gate decides about the stages of zone %s, and not an operator", it.zone())
               .then("Wait for the gate, or grant %s an override".formatted(it.zone()));
@@ -374,7 +378,7 @@ public final class RefusalText {
               .then("Approve it then, or grant %s an override".formatted(it.zone()));
       case Refusal.NotResumed it ->
           text("zone %s holds its plans, because rollout %d was aborted", it.zone(), it.rollout())
-              .then("Run 'holdfast rollout resume %s' first".formatted(it.zone()));
+              .then(Advice.command("Run 'holdfast rollout resume %s' first", it.zone()));
 
       // Freezes.
       case Refusal.Frozen it ->
@@ -715,8 +719,9 @@ public final class RefusalText {
                       "zone %s is in stage %d of %d of a rollout, which allows %d {change|changes} and has had %d",
                       name, it.stage(), it.stages(), it.room(), it.changed())
                   .then(
-                      "Enactors continue when the gate has passed; 'holdfast rollout show %s' shows it"
-                          .formatted(name));
+                      Advice.command(
+                          "Enactors continue when the gate has passed; 'holdfast rollout show %s' shows it",
+                          name));
           case Violation.LargerThanStage it ->
               text(
                       "%d {name|names} of zone %s would change in one step; stage %d of its rollouts allows %d",
@@ -725,8 +730,9 @@ public final class RefusalText {
           case Violation.RollOutAborted it ->
               text("zone %s holds its plans, because rollout %d was aborted", name, it.rollout())
                   .then(
-                      "Correct or abandon the plan, and then run 'holdfast rollout resume %s'"
-                          .formatted(name));
+                      Advice.command(
+                          "Correct or abandon the plan, and then run 'holdfast rollout resume %s'",
+                          name));
           case Violation.TtlOutOfRange it ->
               text(
                       "the TTL of %s at %s would be %d {second|seconds}; %s allows %d"
@@ -770,7 +776,7 @@ public final class RefusalText {
   }
 
   private static String showRollOut(DomainName zone) {
-    return "Run 'holdfast rollout show %s' to see where it stands".formatted(zone);
+    return Advice.command("Run 'holdfast rollout show %s' to see where it stands", zone);
   }
 
   private static Sentence neverExisted(DomainName name) {

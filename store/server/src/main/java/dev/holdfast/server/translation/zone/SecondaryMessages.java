@@ -2,6 +2,7 @@ package dev.holdfast.server.translation.zone;
 
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.v1.SecondaryDifference;
 import dev.holdfast.v1.SecondaryState;
@@ -81,10 +82,12 @@ public final class SecondaryMessages {
   private static String nextStep(Secondary one) {
     return one.raiseTo()
         .map(serial ->
-            "Raise the zone's serial: holdfast zone set-soa %s --serial %s"
-                .formatted(one.zone(), serial))
+            Advice.command(
+                "Raise the zone's serial: holdfast zone set-soa %s --serial %s",
+                one.zone(), serial))
         .orElseGet(() ->
-            "Force a transfer at the secondary: 'knotc zone-retransfer %1$s' or 'rndc retransfer %1$s'."
-                .formatted(one.zone()));
+            Advice.command(
+                "Force a transfer at the secondary: 'knotc zone-retransfer %s' or 'rndc retransfer %s'.",
+                one.zone(), one.zone()));
   }
 }
