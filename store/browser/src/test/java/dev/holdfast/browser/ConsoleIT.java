@@ -24,6 +24,8 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.mapping.Advice;
+import dev.holdfast.testing.Shell;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.EnactMode;
@@ -247,6 +249,23 @@ class ConsoleIT {
       List<GrantedOverride> granted = client.overrides().list().toList();
       assertThat(granted).singleElement().returns(3, from(GrantedOverride::getUsesLeft));
       assertThat(page.locator("main")).containsText("--override " + granted.getFirst().getId());
+    }
+  }
+
+  @Test
+  void quotesTheValuesOfACommandAsTheNodeDoes() throws Exception {
+    try (Page page = open("drift")) {
+      for (String hostile : Shell.HOSTILE) {
+        for (String value : List.of(hostile, "-" + hostile)) {
+          Object printed =
+              page.evaluate(
+                  "async it => (await import('/console/advice.js')).command`holdfast a ${it} 60 --at ${it} --now`",
+                  value);
+          assertThat(printed)
+              .isEqualTo(Advice.command("holdfast a %s 60 --at %s --now", value, value));
+          assertThat(Shell.arguments(printed.toString())).contains(value);
+        }
+      }
     }
   }
 

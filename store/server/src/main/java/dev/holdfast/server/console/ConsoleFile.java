@@ -16,6 +16,7 @@ record ConsoleFile(String contentType, byte[] octets) {
       List.of(
           "main.js",
           "api.js",
+          "advice.js",
           "polling.js",
           "parts.js",
           "dialog.js",

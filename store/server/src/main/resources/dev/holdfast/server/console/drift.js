@@ -1,4 +1,5 @@
 // The names that differ from the desired state, and the planners. `#/drift/eu.example.` shows one zone.
+import { command } from './advice.js';
 import { LOCAL, call } from './api.js';
 import { poll } from './polling.js';
 import { conditionCounts } from './conditions.js';
@@ -101,7 +102,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
     warnings(counts),
     conditionCounts(counts),
     part('Names',
-      cut(nextPageToken, `The first ${entries.length} of ${total} are shown. 'holdfast drift --limit ${total}' lists all.`),
+      cut(nextPageToken, `The first ${entries.length} of ${total} are shown. '${command`holdfast drift --limit ${total}`}' lists all.`),
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
     steps.size > 0 && part('Next steps', ul({}, [...steps].map(([step, cause]) => li({}, strong({}, why(cause)), ': ', step)))),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),

@@ -1,4 +1,5 @@
 // Grants overrides: in advance for one name, or together with a change that guards refuse.
+import { command } from './advice.js';
 import { change, readForm } from './api.js';
 import { counted, problem, tags } from './parts.js';
 const { div, input, label, li, option, p, select, ul } = tags;
@@ -24,7 +25,8 @@ export const override = (name, guards) => {
       label({}, 'Changes ', input({ name: 'uses', type: 'number', min: 1, max: 1000000, defaultValue: 1, required: true }))),
     run: (reason, { rule, hours, uses }) => change('OverrideService/GrantOverride',
       { rules: [rule.value], endpoints: [name], expiresIn: `${hours.value * HOUR}s`, uses: Number(uses.value) }, reason),
-    result: response => `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with holdfast plan enact GEN ${name} --override ${response.override.id}`,
+    result: response => `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with ` +
+      command`holdfast plan enact GEN ${name} --override ${response.override.id}`,
   };
 };
 

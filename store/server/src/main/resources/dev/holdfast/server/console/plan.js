@@ -1,4 +1,5 @@
 // Plans: all of them, or what one has changed and would still change.
+import { command } from './advice.js';
 import { LOCAL, all, call, change, stream, unlessMissing } from './api.js';
 import { actionButtons } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
@@ -168,6 +169,6 @@ function viewOne(data, user) {
         difference(endpoint.live, endpoint.planned),
         [diffResult(endpoint), rejection(endpoint)],
       ]), 'None'),
-      cut(diff.nextPageToken, `Only the first names are shown. 'holdfast plan diff ${generation}' lists all.`)),
+      cut(diff.nextPageToken, `Only the first names are shown. '${command`holdfast plan diff ${generation}`}' lists all.`)),
     confirmation(data, set, load));
 }
