@@ -35,6 +35,7 @@ interface Rule {
         new UnskippableTest(),
         new UnguardedThread(),
         new OwnProcessStart(),
+        new UnquotedCommand(),
         new PrivateComparison(),
         new ScheduledTest());
   }

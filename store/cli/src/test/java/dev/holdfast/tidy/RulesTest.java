@@ -172,6 +172,46 @@ class RulesTest {
   }
 
   @Test
+  void valuesThatEnterAPrintedCommandWithoutQuotingAreFound() throws IOException {
+    String java =
+        """
+        a("Run 'holdfast rollout show %s' first".formatted(zone));
+        a("Then: holdfast target forget " + name);
+        a("Run 'holdfast plan"
+            + " diff %d %2$s'".formatted(plan, name));
+        a("Restart it with --source '%s'".formatted(source));
+        a(Advice.command("holdfast explain %s".formatted(name)));
+        a(Advice.command("holdfast explain " + name));
+        a(Advice.of("git checkout -B origin/%s".formatted(branch)));
+        a(Advice.command("holdfast explain %s --client %s", name, client));
+        a("%s is frozen. 'holdfast freezes' lists %s, and holdfast plan show %d".formatted(a, b, 1));
+        a('"'); // "holdfast explain %s"
+        """;
+    write(IN_MAIN + "A.java", java);
+    write("store/x/src/test/java/B.java", java);
+    write(
+        IN_MAIN + "c.js",
+        """
+        p(`See 'holdfast explain ${name}'.`);
+        p('holdfast explain ' + name);
+        p(`See '${command`holdfast explain ${name}`}' for ${name}.`);
+        """);
+
+    assertThat(breaches(new UnquotedCommand()))
+        .extracting(it -> it.substring(IN_MAIN.length(), it.indexOf(' ')))
+        .containsExactlyInAnyOrder(
+            "A.java:1",
+            "A.java:2",
+            "A.java:3",
+            "A.java:5",
+            "A.java:6",
+            "A.java:7",
+            "A.java:8",
+            "c.js:1",
+            "c.js:2");
+  }
+
+  @Test
   void testsThatNoBuildRunsAreFound() throws IOException {
     String sized = "import dev.holdfast.testing.TestSize;\n";
     write("CONTRIBUTING.md", "\n### What runs when\n| `BIT` | why |\n### Other\n| `EIT` |\n");
