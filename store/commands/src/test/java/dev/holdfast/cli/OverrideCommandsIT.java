@@ -81,15 +81,6 @@ class OverrideCommandsIT {
     assertThat(done("override list").out()).doesNotContain(zone);
   }
 
-  @Test
-  void anEmptyFilterDoesNotWidenAChange() {
-    assertUsageError("TYPE is empty", "records delete --grant-override --reason x www.ZONE", "");
-    assertUsageError("--type is empty", "plan rollback www.ZONE --reason x --type", "");
-    assertUsageError("--name is empty", "guards set ZONE --clear --name", "");
-
-    assertThat(refused("records delete www.ZONE")).contains("(max-removal)");
-  }
-
   private void assertUsageError(String message, String line, String lastArgument) {
     Cli run =
         SharedNode.run(

@@ -5,7 +5,6 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.console.Filters;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.InvalidInputException;
 import dev.holdfast.client.NotFoundException;
@@ -14,7 +13,6 @@ import dev.holdfast.v1.GetGuardsRequest;
 import dev.holdfast.v1.GetGuardsResponse;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.SetGuardsRequest;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,9 +42,6 @@ final class SetGuards extends ClusterCommand {
       names = {"--name", "--endpoint"},
       paramLabel = "NAME",
       description = "Set the guards of this name of the zone. Default: those of the whole zone.")
-  private Optional<String> name = Optional.empty();
-
-  /// Empty for the whole zone.
   private String endpoint = "";
 
   @Mixin private GuardOptions guards = new GuardOptions();
@@ -60,7 +55,6 @@ final class SetGuards extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    endpoint = Filters.value("--name", name);
     GuardSettings settings = guards.message();
     boolean empty = settings.equals(GuardSettings.getDefaultInstance());
     if (clear == !empty) {

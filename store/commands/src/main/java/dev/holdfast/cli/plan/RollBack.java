@@ -7,7 +7,6 @@ import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.console.Filters;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.translation.FreezeText;
@@ -80,7 +79,7 @@ public final class RollBack extends ClusterCommand {
       names = "--type",
       paramLabel = "TYPE",
       description = "Roll back only the record sets of this type, such as A. Default: all types.")
-  private Optional<String> type = Optional.empty();
+  private String type = "";
 
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private WriteOverrides overrides = new WriteOverrides();
@@ -93,7 +92,7 @@ public final class RollBack extends ClusterCommand {
         RollBackRequest.newBuilder()
             .setHeader(change.headerOfAct())
             .addAllEndpoints(selection.names)
-            .setType(Filters.value("--type", type))
+            .setType(type)
             .setLeaveUnfrozen(leaveUnfrozen)
             .addAllOverrideIds(overrides.ids());
     selection.plan.ifPresent(request::setAllOfPlan);

@@ -7,14 +7,12 @@ import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.console.Filters;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteRecordSetsResponse;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.RecordSetKey;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -41,7 +39,7 @@ final class DeleteRecords extends ClusterCommand {
       arity = "0..1",
       paramLabel = "TYPE",
       description = "The type of the record set, such as A, AAAA or TXT. Default: all types.")
-  private Optional<String> type = Optional.empty();
+  private String type = "";
 
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -54,7 +52,7 @@ final class DeleteRecords extends ClusterCommand {
     DeleteRecordSetsRequest request =
         DeleteRecordSetsRequest.newBuilder()
             .setHeader(change.headerOfAct())
-            .addKeys(RecordSetKey.newBuilder().setName(name).setType(Filters.value("TYPE", type)))
+            .addKeys(RecordSetKey.newBuilder().setName(name).setType(type))
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();

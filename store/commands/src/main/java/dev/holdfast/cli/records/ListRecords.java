@@ -2,9 +2,9 @@ package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ConsistencyOptions;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.console.Filters;
 import dev.holdfast.cli.console.Limited;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RecordSetClient.DetailedName;
@@ -83,8 +83,8 @@ final class ListRecords extends ClusterCommand {
         ListRecordSetsRequest.newBuilder()
             .setSelection(selection.message(client, reading.message()))
             .addAllTypes(types)
-            .setValue(Filters.value("--value", value))
-            .setValuePart(Filters.value("--value-part", valuePart))
+            .setValue(filter("--value", value))
+            .setValuePart(filter("--value-part", valuePart))
             .setRead(reading.message())
             .build();
     Limited<?> shown =
@@ -97,6 +97,15 @@ final class ListRecords extends ClusterCommand {
 
   private boolean isSearch() {
     return value.isPresent() || valuePart.isPresent();
+  }
+
+  /// The API takes an empty filter for none, so an unset shell variable would match every name.
+  private static String filter(String option, Optional<String> text) {
+    if (text.filter(String::isEmpty).isPresent()) {
+      throw CommandException.usage(
+          "%s is empty. Give it a value, or leave it out.".formatted(option));
+    }
+    return text.orElse("");
   }
 
   private static Limited<?> showRecords(Limited<LiveEndpoint> names, Console console) {
