@@ -102,11 +102,16 @@ final class FormatSevenStory {
   /// The votes on the check without these options do not count, so the plan waits.
   private void probeOptions() {
     List<Rdata> addresses = FormatStory.addresses(60, 3, 13).rdata();
+    List<ProbeOptions.Header> headers = new ArrayList<>();
+    headers.add(new ProbeOptions.Header("Authorization", "HEALTHCHECK_TOKEN", true));
+    if (story.has(Feature.HOST_HEADERS)) {
+      headers.add(new ProbeOptions.Header(ProbeOptions.Header.HOST, "shop.example", false));
+    }
     ProbeOptions options =
         new ProbeOptions(
             List.of(new ProbeOptions.StatusRange(301, 302)),
             "ready",
-            List.of(new ProbeOptions.Header("Authorization", "HEALTHCHECK_TOKEN", true)),
+            headers,
             Optional.of(Duration.ofSeconds(5)),
             true,
             List.of(new ProbeOptions.CheckAddress(addresses.getFirst(), addresses.getLast())));
