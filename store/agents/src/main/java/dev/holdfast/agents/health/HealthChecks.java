@@ -336,9 +336,8 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   /// Takes the keys of checks on which earlier runs of this planner have voted, before they start.
-  void rememberVotes(List<String> up, List<String> down) {
-    up.forEach(key -> reachability.rememberVote(key, false));
-    down.forEach(key -> reachability.rememberVote(key, true));
+  void rememberVotes(List<String> keys) {
+    keys.forEach(reachability::rememberVote);
   }
 
   /// Starts checks that are not running. They run as soon as possible, and from then on at times
@@ -626,15 +625,21 @@ public final class HealthChecks implements AutoCloseable {
       return routed;
     }
     reachability.noResponse(backend.check);
-    InetAddress address = checks.getFirst().address();
-    String text = Network.addressText(Rdata.of(address.getAddress()));
-    if (reachability.blamesBackend(backend.check, address)) {
-      throw new NoRouteToHostException(
-          "the planner has lost its route to %s, and still reaches other backends".formatted(text));
+    for (HealthCheck check : checks) {
+      if (reachability.blamesBackend(backend.check, check.address())) {
+        throw new NoRouteToHostException(
+            "the planner has lost its route to %s, and still reaches other backends"
+                .formatted(text(check.address())));
+      }
     }
+    InetAddress address = checks.getFirst().address();
     throw new NotCheckedException(
         "the planner's machine has no %s route to %s. Add one, or run a planner that has one"
-            .formatted(address instanceof Inet6Address ? "IPv6" : "IPv4", text));
+            .formatted(address instanceof Inet6Address ? "IPv6" : "IPv4", text(address)));
+  }
+
+  private static String text(InetAddress address) {
+    return Network.addressText(Rdata.of(address.getAddress()));
   }
 
   private Duration timeoutOf(HealthCheck check) {

@@ -39,9 +39,9 @@ final class Reachability {
     NONE,
 
     /// The witness must have the backend's address family, because this evidence also fits a
-    /// planner that never had IPv6. There are two such cases. A stored vote for "down" may come
-    /// from release 0.4.0, which voted without a route too. And a name may have moved to addresses
-    /// of the other family.
+    /// planner that never had IPv6. There are two such cases. A stored vote may come from another
+    /// machine, or from release 0.4.0, which voted without a route too. And a name may have moved
+    /// to addresses of the other family.
     LIKELY,
 
     CERTAIN
@@ -56,8 +56,8 @@ final class Reachability {
   private final Routes routes;
   private final Map<Target, Destination> destinations = new HashMap<>();
 
-  /// By [HealthCheck#key], the evidence from an earlier run for checks that have not started yet.
-  private final Map<String, Evidence> earlier = new HashMap<>();
+  /// The [HealthCheck#key] of each check that has a stored vote and has not started yet.
+  private final Set<String> voted = new HashSet<>();
 
   // The checks that got a response the last time, each with the address that has responded.
   private final SequencedMap<HealthCheck, InetAddress> ipv4Witnesses = new LinkedHashMap<>();
@@ -68,15 +68,14 @@ final class Reachability {
   }
 
   /// Takes a stored vote of this planner, before the check with that key starts.
-  synchronized void rememberVote(String key, boolean isDown) {
-    earlier.put(key, isDown ? Evidence.LIKELY : Evidence.CERTAIN);
+  synchronized void rememberVote(String key) {
+    voted.add(key);
   }
 
   synchronized void start(HealthCheck check) {
     destinations.computeIfAbsent(target(check), _ -> new Destination()).checks.add(check);
-    Evidence stored = earlier.isEmpty() ? null : earlier.remove(check.key());
-    if (stored != null) {
-      raise(check, stored);
+    if (!voted.isEmpty() && voted.remove(check.key())) {
+      raise(check, Evidence.LIKELY);
     }
   }
 

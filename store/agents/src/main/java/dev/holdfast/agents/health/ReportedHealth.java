@@ -215,7 +215,8 @@ public final class ReportedHealth implements PoolHealth {
       do {
         var response = client.backends().agreed(request.build());
         checks.reached(response.getHeader().getRevision());
-        checks.rememberVotes(response.getVotes().getUpList(), response.getVotes().getDownList());
+        checks.rememberVotes(response.getVotes().getUpList());
+        checks.rememberVotes(response.getVotes().getDownList());
         request.setVotesAfter(response.getVotes().getNextAfter());
       } while (!request.getVotesAfter().isEmpty());
     } catch (BrokenException failure) {

@@ -55,6 +55,8 @@ final class ResponseDecoder extends HttpResponseDecoder {
 
   private static final Pattern HEADER = Pattern.compile("[!-9;-~]+:");
   private static final Pattern CHUNK_EXTENSIONS = Pattern.compile(" *+;.*", Pattern.DOTALL);
+  private static final Pattern PLAIN_SIZE =
+      Pattern.compile("0*(\\p{XDigit}{1,7}|[1-7]\\p{XDigit}{7})");
   private static final Pattern LAST_CHUNK = Pattern.compile("0+");
 
   /// The sizes that do not fit Netty's `int`. No check reads to the end of such a chunk.
@@ -74,6 +76,10 @@ final class ResponseDecoder extends HttpResponseDecoder {
   private HttpResponse response;
 
   private boolean hasEnded;
+
+  /// The bytes of the current chunk that can go to Netty together. A call for each byte would take
+  /// a hundred times the CPU time.
+  private int chunkLeft;
 
   ResponseDecoder(InputStream connection) {
     super(
@@ -133,9 +139,10 @@ final class ResponseDecoder extends HttpResponseDecoder {
   /// The next part of the body, with one character for each byte. It may be empty.
   String content() throws IOException {
     boolean isChunked = HttpUtil.isTransferEncodingChunked(response);
-    // Only Netty knows where a chunk ends. It shows that by leaving a single byte unread.
-    byte[] bytes = new byte[isChunked ? 1 : BUFFER];
+    // Beyond the known data of a chunk, Netty shows that it wants a line by leaving a byte unread.
+    byte[] bytes = new byte[isChunked ? Math.clamp(chunkLeft, 1, BUFFER) : BUFFER];
     int count = in.read(bytes);
+    chunkLeft = Math.max(0, chunkLeft - count);
     if (count < 0) {
       if (isChunked || HttpUtil.isContentLengthSet(response)) {
         throw new ProtocolException("the connection was closed before the end of the body");
@@ -152,7 +159,11 @@ final class ResponseDecoder extends HttpResponseDecoder {
   /// @param line the size of a chunk, or the empty line after its data
   private void decodeChunkLine(String line) throws IOException {
     String size = CHUNK_EXTENSIONS.matcher(line).replaceFirst("");
-    decodeLine(HUGE_CHUNK.matcher(size).matches() ? Integer.toHexString(Integer.MAX_VALUE) : size);
+    if (HUGE_CHUNK.matcher(size).matches()) {
+      size = Integer.toHexString(Integer.MAX_VALUE);
+    }
+    decodeLine(size);
+    chunkLeft = PLAIN_SIZE.matcher(size.strip()).matches() ? Integer.parseInt(size.strip(), 16) : 0;
     if (LAST_CHUNK.matcher(size).matches()) {
       decodeLine("");
     }

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,24 @@ class ProbeResponseTest {
   @Test
   void readsNoFurtherThanTheText() {
     assertThatCode(() -> unfinished("~ok").requireText("ok")).doesNotThrowAnyException();
+  }
+
+  @Test
+  void decodesAChunkInLargePartsAndNotByteByByte() throws IOException {
+    String chunk = "x".repeat(0x4000);
+    ResponseDecoder decoder =
+        new ResponseDecoder(
+            bytes("Transfer-Encoding: chunked~~4000~%1$s~04000;a~%1$s~0~~".formatted(chunk)));
+    decoder.status();
+    decoder.headers();
+
+    List<String> parts = new ArrayList<>();
+    while (!decoder.hasEnded()) {
+      parts.add(decoder.content());
+    }
+
+    assertThat(String.join("", parts)).isEqualTo(chunk + chunk);
+    assertThat(parts).hasSizeLessThan(20);
   }
 
   private static ProbeResponse response(String rest) throws IOException {

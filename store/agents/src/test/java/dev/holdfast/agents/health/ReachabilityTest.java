@@ -67,7 +67,7 @@ class ReachabilityTest {
   @Test
   void aPlannerWithoutIpv6IsNotMisledByItsEarlierVotesOrByAName() throws NotCheckedException {
     HealthCheck name = SITE.options().at(DomainName.of("cdn.example."));
-    reachability.rememberVote(SITE_V6.key(), true);
+    reachability.rememberVote(SITE_V6.key());
     reachability.start(SITE_V6);
     reachability.start(name);
     reachability.responded(name, SITE.address());
