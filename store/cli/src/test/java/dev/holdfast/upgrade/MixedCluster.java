@@ -1,7 +1,6 @@
 package dev.holdfast.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
@@ -23,11 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
-import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /// Voters with TLS, each run by the launcher of some release. There are two unless a test adds one,
@@ -41,13 +37,6 @@ final class MixedCluster implements AutoCloseable {
 
   private static final String NAME = "mixed";
 
-  /// These options save CPU time in short-lived JVMs, above all in those of a release, which have
-  /// no AOT cache. They follow those of the launcher, which selects G1 for a node.
-  private static final String JAVA_OPTIONS =
-      "-Xms192m -Xmx512m -XX:-UseG1GC -XX:+UseSerialGC -XX:MetaspaceSize=96m"
-          + " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3"
-          + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
-
   /// One member.
   final class Member {
     private final String id;
@@ -59,7 +48,7 @@ final class MixedCluster implements AutoCloseable {
       this.id = id;
       this.ports = TestNodeFile.Member.onFreePorts(id, "127.0.0.1");
       authority.node(NAME, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(directory, id);
-      this.api = new Api(grpc(), tls, MixedCluster.this::requireRunning);
+      this.api = new Api(grpc(), tls, running::requireRunning);
     }
 
     Api api() {
@@ -90,8 +79,7 @@ final class MixedCluster implements AutoCloseable {
 
     /// Stops all programs, and starts this member as the only one of a new cluster.
     void restore(Path launcher, String backup) throws IOException, InterruptedException {
-      running.forEach(ChildProcess::kill);
-      running.clear();
+      running.close();
       String name = "from-" + backup.replace('.', '-');
       authority.node(name, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(directory, name);
       TestNodeFile file =
@@ -136,7 +124,7 @@ final class MixedCluster implements AutoCloseable {
   private final CertificateAuthority authority;
   private final TlsFiles tls;
   private final List<Member> members = new ArrayList<>();
-  private final List<ChildProcess> running = new ArrayList<>();
+  private final Processes running = new Processes();
 
   MixedCluster(Path directory) throws IOException {
     this.directory = directory;
@@ -200,19 +188,16 @@ final class MixedCluster implements AutoCloseable {
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "HOLDFAST_JAVA_OPTIONS",
-                JAVA_OPTIONS));
+                Processes.JAVA_OPTIONS));
   }
 
   /// Starts a program that has to run until this cluster is closed.
   ChildProcess start(String name, Program program) throws IOException {
-    ChildProcess process = program.logTo(directory.resolve(name + ".log")).start();
-    running.add(process);
-    return process;
+    return running.start(program.logTo(directory.resolve(name + ".log")));
   }
 
   void stop(ChildProcess process) {
-    process.close();
-    running.remove(process);
+    running.stop(process);
   }
 
   void awaitNewestFormat() {
@@ -286,53 +271,17 @@ final class MixedCluster implements AutoCloseable {
     return members.stream().map(Member::status).mapToLong(index).max().orElseThrow();
   }
 
-  /// Waits for a condition, but fails as soon as a process has ended.
   void until(String what, Callable<Boolean> condition) {
-    waitFor(what, waiting -> waiting.until(condition));
+    running.until(what, condition);
   }
 
-  /// Waits until an assertion holds. After a timeout, the message shows its last failure.
   void untilAsserted(String what, ThrowingRunnable assertion) {
-    waitFor(what, waiting -> waiting.untilAsserted(assertion));
-  }
-
-  private void waitFor(String what, Consumer<ConditionFactory> condition) {
-    try {
-      condition.accept(
-          await(what)
-              .pollInSameThread()
-              .pollDelay(Duration.ZERO)
-              .pollInterval(Duration.ofMillis(250))
-              .atMost(TIMEOUT)
-              .failFast(this::requireRunning));
-    } catch (ConditionTimeoutException late) {
-      throw new AssertionError(late.getMessage() + logs(), late);
-    }
-  }
-
-  private void requireRunning() {
-    if (!running.stream().allMatch(ChildProcess::isAlive)) {
-      throw new AssertionError("a process has ended by itself" + logs());
-    }
-  }
-
-  private String logs() {
-    StringBuilder logs = new StringBuilder();
-    for (ChildProcess process : running) {
-      logs.append(process.isAlive() ? "\n-- running:\n" : "\n-- ended:\n");
-      try {
-        List<String> lines = process.printed().lines().toList();
-        logs.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size())));
-      } catch (IOException unreadable) {
-        logs.append(unreadable);
-      }
-    }
-    return logs.toString();
+    running.untilAsserted(what, assertion);
   }
 
   @Override
   public void close() {
-    running.forEach(ChildProcess::kill);
+    running.close();
     members.forEach(member -> member.api.close());
   }
 }

@@ -11,6 +11,7 @@ enum Release {
   V0_2("7b30743e"),
   V0_3("9d3a04a9"),
   V0_4("467009d4"),
+  V0_5("d6a3ad9c"),
   LAST("last");
 
   private final String selector;
@@ -24,5 +25,20 @@ enum Release {
     Program.Result built = Program.of("../../.ci/release-folder", selector).runWithSeparateErrors();
     assertThat(built.exitCode()).withFailMessage("%s", built.errors()).isZero();
     return Path.of(built.output().strip(), "bin/holdfast");
+  }
+
+  /// The whole hash, after which the directory of the built release is named.
+  String commit() throws Exception {
+    return launcher().getParent().getParent().getFileName().toString();
+  }
+
+  /// Whether this numbered release is that of `commit`.
+  boolean is(String commit) {
+    return commit.startsWith(selector);
+  }
+
+  /// A file of the repository as this release had it.
+  String read(String path) throws Exception {
+    return Program.of("git", "show", commit() + ":" + path).output();
   }
 }

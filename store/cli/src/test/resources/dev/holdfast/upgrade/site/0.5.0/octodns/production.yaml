@@ -1,0 +1,4 @@
+processors:
+  not-dynamic: {class: octodns.processor.filter.NameRejectlistFilter, rejectlist: [/^dyn-/]}
+manager:
+  processors: [not-dynamic]
