@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.spec.conformance.machine.Counterparts;
 import dev.holdfast.spec.conformance.machine.JavaMachine;
@@ -30,7 +31,13 @@ final class Mutant implements AutoCloseable {
 
   /// One class of each jar or directory that a mutant needs.
   private static final List<Class<?>> SOURCES =
-      List.of(Protocol.class, JavaMachine.class, Planner.class, TypeText.class, TreePMap.class);
+      List.of(
+          Protocol.class,
+          JavaMachine.class,
+          Planner.class,
+          TypeText.class,
+          Advice.class,
+          TreePMap.class);
 
   private static final String CLASS_PATH =
       SOURCES.stream().map(Mutant::home).collect(Collectors.joining(File.pathSeparator));

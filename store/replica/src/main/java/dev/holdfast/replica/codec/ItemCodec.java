@@ -78,6 +78,9 @@ final class ItemCodec {
       encoder.number(spentIds);
     }
     state.counters().lastBackup().ifPresent(encoder::stored);
+    if (state.counters().keepsParentRecordsHidden()) {
+      encoder.flag(true);
+    }
   }
 
   static void zone(ItemEncoder encoder, Zone zone) {
