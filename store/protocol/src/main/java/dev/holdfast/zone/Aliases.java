@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -38,6 +39,13 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
       next = byTarget.higherKey(next);
     }
     return targets;
+  }
+
+  /// The targets for which a wildcard may answer: itself, and the missing names beside and below
+  /// it.
+  public Stream<DomainName> answeredBy(DomainName wildcard, Zones zones) {
+    return targetsWithin(wildcard.parent().orElseThrow()).stream()
+        .filter(target -> target.equals(wildcard) || zones.contents(target).isEmpty());
   }
 
   /// Whether some endpoint leads to a name below `top`.

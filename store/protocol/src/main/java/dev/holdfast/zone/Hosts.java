@@ -8,16 +8,18 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// An index of the names to which live records of the types MX, SRV, NS, HTTPS and SVCB point.
 /// [Aliases] has the targets of CNAME and ALIAS.
 ///
-/// @param uses how many values point to each name
-public record Hosts(SortedTable<DomainName, Integer> uses) {
+/// @param references in the order of their targets; the values mean nothing
+public record Hosts(SortedTable<Reference, Boolean> references) {
 
   static final Hosts NONE = new Hosts(SortedTable.empty());
 
@@ -32,44 +34,66 @@ public record Hosts(SortedTable<DomainName, Integer> uses) {
           new Pointer(RecordType.SVCB, 2),
           new Pointer(RecordType.HTTPS, 2));
 
-  /// The hosts at or below `top`.
-  public Stream<DomainName> within(DomainName top) {
-    return uses.tailMap(top, true).keySet().stream().takeWhile(it -> it.isWithin(top));
+  /// The references to `top`, and then those to the names below it.
+  public Stream<Reference> within(DomainName top) {
+    Reference first =
+        new Reference(top, DomainName.ROOT, DomainName.ROOT, RecordType.A, Reference.Kind.HOST);
+    return references.tailMap(first, true).keySet().stream()
+        .takeWhile(it -> it.target().isWithin(top));
   }
 
-  /// @param more 1 if the zone is added, and -1 if it is removed
-  Hosts counting(Zone zone, int more) {
-    Hosts counted = this;
-    for (Endpoint endpoint : zone.endpoints().values()) {
-      counted = counted.counting(endpoint.live().contents(), more);
-    }
-    return counted;
+  Hosts with(Zone zone) {
+    return changing(zone, true);
+  }
+
+  Hosts without(Zone zone) {
+    return changing(zone, false);
   }
 
   Hosts after(EndpointUpdate change) {
-    return counting(change.before().contents(), -1).counting(change.contents(), 1);
+    DomainName apex = change.zone().name();
+    List<Reference> before = of(apex, change.owner(), change.before().contents());
+    List<Reference> after = of(apex, change.owner(), change.contents());
+    return before.equals(after) ? this : changing(before, false).changing(after, true);
   }
 
-  private Hosts counting(RecordSets contents, int more) {
-    if (contents.isEmpty() || (contents.size() == 1 && contents.has(RecordType.A))) {
-      return this;
+  private Hosts changing(Zone zone, boolean adds) {
+    Hosts changed = this;
+    for (Map.Entry<DomainName, Endpoint> name : zone.endpoints().entrySet()) {
+      changed =
+          changed.changing(of(zone.name(), name.getKey(), name.getValue().live().contents()), adds);
     }
-    SortedTable<DomainName, Integer> next = uses;
+    return changed;
+  }
+
+  private Hosts changing(List<Reference> changed, boolean adds) {
+    SortedTable<Reference, Boolean> next = references;
+    for (Reference reference : changed) {
+      next = adds ? next.plus(reference, true) : next.minus(reference);
+    }
+    return next == references ? this : new Hosts(next);
+  }
+
+  /// The references to hosts among the record sets of one name.
+  public static List<Reference> of(DomainName zone, DomainName owner, RecordSets contents) {
+    if (contents.isEmpty() || (contents.size() == 1 && contents.has(RecordType.A))) {
+      return List.of();
+    }
+    List<Reference> found = new ArrayList<>();
     for (Pointer pointer : POINTERS) {
       for (Rdata value : contents.find(pointer.type()).map(RecordSet::rdata).orElse(List.of())) {
-        Optional<DomainName> host = nameAt(value.toBytes(), pointer.offset());
-        if (host.isPresent()) {
-          int count = next.getOrDefault(host.get(), 0) + more;
-          next = count == 0 ? next.minus(host.get()) : next.plus(host.get(), count);
-        }
+        nameAt(value.toBytes(), pointer.offset())
+            .map(host ->
+                new Reference(host, owner.plain(), zone, pointer.type(), Reference.Kind.HOST))
+            .ifPresent(found::add);
       }
     }
-    return next == uses ? this : new Hosts(next);
+    return found;
   }
 
   /// The result is empty for a malformed value, because the state machine accepts any octets for
   /// most types.
-  private static Optional<DomainName> nameAt(byte[] value, int offset) {
+  public static Optional<DomainName> nameAt(byte[] value, int offset) {
     int end = offset;
     while (end < value.length && value[end] != 0) {
       end += 1 + Byte.toUnsignedInt(value[end]);

@@ -40,7 +40,7 @@ public record Zones(
     Hosts hosts = Hosts.NONE;
     for (Zone zone : byName.values()) {
       aliases = aliases.withAll(zone, zone.name(), zones);
-      hosts = hosts.counting(zone, 1);
+      hosts = hosts.with(zone);
     }
     return new Zones(byName, zones.apexes, aliases, hosts, DeletedZones.NONE);
   }
@@ -137,7 +137,7 @@ public record Zones(
         enclosing(zone.name())
             .map(around -> aliases.withoutAll(around, zone.name(), this))
             .orElse(aliases);
-    return new Zones(written, apexes.plus(zone.name()), left, hosts.counting(zone, 1), deleted);
+    return new Zones(written, apexes.plus(zone.name()), left, hosts.with(zone), deleted);
   }
 
   /// These zones less the one of `apex`. Its names are those of the zone around it, if there is
@@ -151,7 +151,7 @@ public record Zones(
             byName.minus(apex),
             apexes.minus(apex),
             others,
-            hosts.counting(byName.get(apex), -1),
+            hosts.without(byName.get(apex)),
             deleted);
     return left.enclosing(apex)
         .map(around ->

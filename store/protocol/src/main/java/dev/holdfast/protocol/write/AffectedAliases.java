@@ -94,12 +94,12 @@ public final class AffectedAliases {
   }
 
   /// The endpoints that lead to `owner`, or to a name that it may answer for as a wildcard.
-  Collection<DomainName> directlyTo(DomainName owner) {
+  private Collection<DomainName> directlyTo(DomainName owner) {
     if (!owner.isWildcard()) {
       return aliases.leadingTo(owner);
     }
-    return aliases.targetsWithin(owner.parent().orElseThrow()).stream()
-        .filter(target -> target.equals(owner) || after.contents(target).isEmpty())
+    return aliases
+        .answeredBy(owner, after)
         .flatMap(target -> aliases.leadingTo(target).stream())
         .toList();
   }

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
@@ -110,34 +111,17 @@ final class RetirementLimit {
   }
 
   /// Whether a CNAME, an ALIAS or a name server of the zone still leads to the name.
-  private boolean isTarget(EndpointUpdate update, Zones after) {
-    DomainName owner = update.owner();
-
-    return !new AffectedAliases(state.zones(), after).directlyTo(owner).isEmpty()
-        || answersBelow(update) && after.aliases().leadInto(owner)
+  private static boolean isTarget(EndpointUpdate update, Zones after) {
+    return References.to(update.before(), after).anyMatch(Reference::isAlias)
         || after.contents(update.zone().name()).find(RecordType.NS).stream()
             .flatMap(set -> set.rdata().stream())
-            .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(owner));
+            .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(update.owner()));
   }
 
   /// Whether a record points to the name, or to a name that it answers for. This does not hold up a
   /// direct deletion, because Terraform changes a TTL by a deletion and an addition.
   private static boolean isHost(EndpointUpdate update, Zones after) {
-    DomainName owner = update.owner();
-    if (owner.isWildcard()) {
-      return after
-          .hosts()
-          .within(owner.parent().orElseThrow())
-          .anyMatch(host -> after.contents(host).isEmpty());
-    }
-    return answersBelow(update)
-        ? after.hosts().within(owner).findAny().isPresent()
-        : after.hosts().uses().containsKey(owner);
-  }
-
-  private static boolean answersBelow(EndpointUpdate update) {
-    return update.before().contents().has(RecordType.NS)
-        || update.before().contents().has(RecordType.DNAME);
+    return References.to(update.before(), after).anyMatch(it -> it.kind() == Reference.Kind.HOST);
   }
 
   /// `zones` with the retired names taken from their budgets.

@@ -82,6 +82,9 @@ public final class StateHeap {
   /// A name, a mark or the key of a commit, with its place in a list.
   private static final long SMALL_ITEM = 80;
 
+  /// An entry of the index of hosts, with its copy of the host's name.
+  private static final long HOST_REFERENCE = SMALL_ITEM + 32;
+
   /// A head or the copy of a planner, with the id, author and subject of its commit.
   private static final long VERSION = 2L * HeapSizes.ITEM;
 
@@ -449,7 +452,7 @@ public final class StateHeap {
       items += 1 + zone.settings().guardsAt().size();
       items += zone.rollOut().map(it -> 1 + it.copies().size()).orElse(0);
     }
-    return items * HeapSizes.ITEM + SMALL_ITEM * state.zones().hosts().uses().size();
+    return items * HeapSizes.ITEM + HOST_REFERENCE * state.zones().hosts().references().size();
   }
 
   /// Counts answers whose values belong to a definition or to another name.

@@ -2,6 +2,7 @@ package dev.holdfast.agents.planfile.layout;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.ReverseNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,7 +78,7 @@ public final class ReverseTree {
 
   /// The result is empty if none of the zones has the address.
   public Optional<Place> placeOf(Rdata address) {
-    DomainName name = nameOf(address);
+    DomainName name = ReverseNames.of(address);
     if (address.length() == IPV4_BYTES && !blocks.isEmpty() && !zones.contains(name)) {
       int host = Byte.toUnsignedInt(address.octetAt(IPV4_BYTES - 1));
       for (Block block : blocks.getOrDefault(name.parent().orElseThrow(), List.of())) {
@@ -92,21 +93,6 @@ public final class ReverseTree {
       }
     }
     return Optional.empty();
-  }
-
-  private static DomainName nameOf(Rdata address) {
-    boolean isIpv4 = address.length() == IPV4_BYTES;
-    StringBuilder text = new StringBuilder();
-    for (int i = address.length() - 1; i >= 0; i--) {
-      int octet = Byte.toUnsignedInt(address.octetAt(i));
-      if (isIpv4) {
-        text.append(octet).append('.');
-      } else {
-        text.append(Character.forDigit(octet & 0xf, 16)).append('.');
-        text.append(Character.forDigit(octet >> 4, 16)).append('.');
-      }
-    }
-    return DomainName.of(text.append(isIpv4 ? "in-addr.arpa." : "ip6.arpa.").toString());
   }
 
   /// RFC 2317 leaves the first label open. In use are `64/26` and `64-26` with the prefix length,

@@ -1,0 +1,128 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.protocol.selection.AliasResolver;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.record.ReverseNames;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Hosts;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Reference;
+import dev.holdfast.zone.Reference.Kind;
+import dev.holdfast.zone.Zones;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Finds the live records that point to a name. Retirement and reverts spare such a name, and an
+/// operator sees the records before a deletion. All lookups use indexes, and the streams are lazy,
+/// so the cost follows the number of results that the caller takes.
+public final class References {
+
+  private References() {}
+
+  /// The record sets of `zones` that point to `name`, or to a name that it may answer for as a
+  /// wildcard, a delegation or a DNAME.
+  ///
+  /// @param name with its records, as it stands before a deletion
+  /// @param zones may already lack the name, and the names that are deleted with it
+  public static Stream<Reference> to(NameState name, Zones zones) {
+    return Stream.of(
+            aliases(name, zones), hosts(name, zones), pointers(name, zones), addresses(name, zones))
+        .flatMap(Function.identity());
+  }
+
+  /// Whether `name` is what answers for the target of one of its references. The store spares a
+  /// wildcard for every missing target below it, but a closer name or a zone cut can hide it.
+  ///
+  /// @param zones with the name
+  public static boolean reaches(Reference reference, NameState name, Zones zones) {
+    return !name.owner().isWildcard()
+        || AliasResolver.answering(zones, reference.target())
+            .filter(it -> it.owner().equals(name.owner()))
+            .isPresent();
+  }
+
+  private static Stream<Reference> aliases(NameState name, Zones zones) {
+    DomainName owner = name.owner();
+    Stream<DomainName> targets =
+        owner.isWildcard()
+            ? zones.aliases().answeredBy(owner, zones)
+            : answersBelow(name) ? zones.aliases().targetsWithin(owner).stream() : Stream.of(owner);
+    return targets.flatMap(target ->
+        zones.aliases().leadingTo(target).stream().map(alias -> alias(target, zones.at(alias))));
+  }
+
+  private static Reference alias(DomainName target, NameState alias) {
+    DomainName zone = alias.zone().orElseThrow().name();
+    return alias.definition().aliases().stream()
+        .filter(it -> it.target().equals(target))
+        .findFirst()
+        .map(it -> new Reference(target, alias.owner(), zone, it.type(), Kind.ALIAS))
+        .orElseGet(() -> new Reference(target, alias.owner(), zone, RecordType.CNAME, Kind.CNAME));
+  }
+
+  private static Stream<Reference> hosts(NameState name, Zones zones) {
+    DomainName owner = name.owner();
+    if (owner.isWildcard()) {
+      return zones
+          .hosts()
+          .within(owner.parent().orElseThrow())
+          .filter(it -> it.target().equals(owner) || zones.contents(it.target()).isEmpty());
+    }
+    return zones
+        .hosts()
+        .within(owner)
+        .takeWhile(it -> answersBelow(name) || it.target().equals(owner));
+  }
+
+  private static Stream<Reference> pointers(NameState name, Zones zones) {
+    return addressesOf(name.wanted())
+        .map(ReverseNames::of)
+        .map(reverse -> zones.contents(reverse).aliasTarget().orElse(reverse))
+        .distinct()
+        .map(zones::at)
+        .filter(reverse -> hostsOf(reverse.contents()).anyMatch(name.owner()::equals))
+        .map(reverse -> from(reverse, name, RecordType.PTR, Kind.POINTER));
+  }
+
+  private static Stream<Reference> addresses(NameState reverse, Zones zones) {
+    return hostsOf(reverse.contents())
+        .map(zones::at)
+        .flatMap(host ->
+            addressesOf(host.wanted())
+                .filter(address -> ReverseNames.isOf(reverse.owner(), address))
+                .limit(1)
+                .map(address -> from(host, reverse, typeOf(address), Kind.ADDRESS)));
+  }
+
+  private static Reference from(NameState source, NameState target, RecordType type, Kind kind) {
+    return new Reference(
+        target.owner(), source.owner(), source.zone().orElseThrow().name(), type, kind);
+  }
+
+  /// A backend that is down at present still counts, because it returns without an edit.
+  private static Stream<Rdata> addressesOf(Wanted wanted) {
+    return Stream.concat(
+        Stream.of(RecordType.A, RecordType.AAAA)
+            .filter(type -> !wanted.definition().has(type))
+            .flatMap(type -> wanted.contents().find(type).stream())
+            .flatMap(set -> set.allValues().stream()),
+        wanted.definition().addresses().stream());
+  }
+
+  private static RecordType typeOf(Rdata address) {
+    return address.length() == Integer.BYTES ? RecordType.A : RecordType.AAAA;
+  }
+
+  private static Stream<DomainName> hostsOf(RecordSets reverse) {
+    return reverse.find(RecordType.PTR).stream()
+        .flatMap(set -> set.rdata().stream())
+        .flatMap(value -> Hosts.nameAt(value.toBytes(), 0).stream());
+  }
+
+  private static boolean answersBelow(NameState name) {
+    return name.contents().has(RecordType.NS) || name.contents().has(RecordType.DNAME);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.holdfast.zone;
+
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import java.util.Comparator;
+
+/// A live record set that points to a name.
+///
+/// @param zone the apex of the zone that has the record set. At a zone cut, both zones can have
+///   record sets at `owner`
+/// @param type for an ALIAS, one of the address types that it supplies
+public record Reference(
+    DomainName target, DomainName owner, DomainName zone, RecordType type, Kind kind)
+    implements Comparable<Reference> {
+
+  public enum Kind {
+    CNAME,
+    ALIAS,
+    /// An MX, SRV, NS, HTTPS or SVCB record.
+    HOST,
+    /// The PTR record of one of the target's addresses.
+    POINTER,
+    /// An address whose reverse name is the target, and whose PTR record names the owner.
+    ADDRESS
+  }
+
+  private static final Comparator<Reference> ORDER =
+      Comparator.comparing(Reference::target)
+          .thenComparing(Reference::owner)
+          .thenComparing(Reference::zone)
+          .thenComparing(Reference::type)
+          .thenComparing(Reference::kind);
+
+  /// Whether the record set answers with the target's records.
+  public boolean isAlias() {
+    return kind == Kind.CNAME || kind == Kind.ALIAS;
+  }
+
+  /// Whether clients of the record set fail without the target. An address and its PTR record
+  /// merely belong together.
+  public boolean needsTarget() {
+    return isAlias() || kind == Kind.HOST;
+  }
+
+  @Override
+  public int compareTo(Reference other) {
+    return ORDER.compare(this, other);
+  }
+}
