@@ -3,6 +3,7 @@ package dev.holdfast.zone;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.util.Comparator;
+import java.util.Set;
 
 /// A live record set that points to a name.
 ///
@@ -21,7 +22,14 @@ public record Reference(
     /// The PTR record of one of the target's addresses.
     POINTER,
     /// An address whose reverse name is the target, and whose PTR record names the owner.
-    ADDRESS
+    ADDRESS;
+
+    public static final Set<Kind> ALL = Set.of(values());
+    public static final Set<Kind> ALIASES = Set.of(CNAME, ALIAS);
+
+    /// The kinds whose clients fail without the target. An address and its PTR record merely belong
+    /// together.
+    public static final Set<Kind> DEPENDENT = Set.of(CNAME, ALIAS, HOST);
   }
 
   private static final Comparator<Reference> ORDER =
@@ -30,17 +38,6 @@ public record Reference(
           .thenComparing(Reference::zone)
           .thenComparing(Reference::type)
           .thenComparing(Reference::kind);
-
-  /// Whether the record set answers with the target's records.
-  public boolean isAlias() {
-    return kind == Kind.CNAME || kind == Kind.ALIAS;
-  }
-
-  /// Whether clients of the record set fail without the target. An address and its PTR record
-  /// merely belong together.
-  public boolean needsTarget() {
-    return isAlias() || kind == Kind.HOST;
-  }
 
   @Override
   public int compareTo(Reference other) {

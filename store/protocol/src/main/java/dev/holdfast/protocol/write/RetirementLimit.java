@@ -112,7 +112,7 @@ final class RetirementLimit {
 
   /// Whether a CNAME, an ALIAS or a name server of the zone still leads to the name.
   private static boolean isTarget(EndpointUpdate update, Zones after) {
-    return References.to(update.before(), after).anyMatch(Reference::isAlias)
+    return NameReferences.to(update.before(), after, Reference.Kind.ALIASES).findAny().isPresent()
         || after.contents(update.zone().name()).find(RecordType.NS).stream()
             .flatMap(set -> set.rdata().stream())
             .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(update.owner()));
@@ -121,7 +121,9 @@ final class RetirementLimit {
   /// Whether a record points to the name, or to a name that it answers for. This does not hold up a
   /// direct deletion, because Terraform changes a TTL by a deletion and an addition.
   private static boolean isHost(EndpointUpdate update, Zones after) {
-    return References.to(update.before(), after).anyMatch(it -> it.kind() == Reference.Kind.HOST);
+    return NameReferences.to(update.before(), after, Set.of(Reference.Kind.HOST))
+        .findAny()
+        .isPresent();
   }
 
   /// `zones` with the retired names taken from their budgets.

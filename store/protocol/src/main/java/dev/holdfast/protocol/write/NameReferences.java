@@ -12,25 +12,32 @@ import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Reference.Kind;
 import dev.holdfast.zone.Zones;
-import java.util.function.Function;
+import java.util.Arrays;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds the live records that point to a name. Retirement and reverts spare such a name, and an
 /// operator sees the records before a deletion. All lookups use indexes, and the streams are lazy,
 /// so the cost follows the number of results that the caller takes.
-public final class References {
+public final class NameReferences {
 
-  private References() {}
+  private NameReferences() {}
 
   /// The record sets of `zones` that point to `name`, or to a name that it may answer for as a
   /// wildcard, a delegation or a DNAME.
   ///
   /// @param name with its records, as it stands before a deletion
   /// @param zones may already lack the name, and the names that are deleted with it
-  public static Stream<Reference> to(NameState name, Zones zones) {
-    return Stream.of(
-            aliases(name, zones), hosts(name, zones), pointers(name, zones), addresses(name, zones))
-        .flatMap(Function.identity());
+  public static Stream<Reference> to(NameState name, Zones zones, Set<Kind> kinds) {
+    return Arrays.stream(Kind.values())
+        .filter(kinds::contains)
+        .flatMap(kind ->
+            switch (kind) {
+              case CNAME, ALIAS -> aliases(name, zones).filter(it -> it.kind() == kind);
+              case HOST -> hosts(name, zones);
+              case POINTER -> pointers(name, zones);
+              case ADDRESS -> addresses(name, zones);
+            });
   }
 
   /// Whether `name` is what answers for the target of one of its references. The store spares a
@@ -47,9 +54,10 @@ public final class References {
   private static Stream<Reference> aliases(NameState name, Zones zones) {
     DomainName owner = name.owner();
     Stream<DomainName> targets =
-        owner.isWildcard()
-            ? zones.aliases().answeredBy(owner, zones)
-            : answersBelow(name) ? zones.aliases().targetsWithin(owner).stream() : Stream.of(owner);
+        Stream.concat(
+                owner.isWildcard() ? zones.aliases().answeredBy(owner, zones) : Stream.of(owner),
+                answersBelow(name) ? zones.aliases().targetsWithin(owner).stream() : Stream.empty())
+            .distinct();
     return targets.flatMap(target ->
         zones.aliases().leadingTo(target).stream().map(alias -> alias(target, zones.at(alias))));
   }
