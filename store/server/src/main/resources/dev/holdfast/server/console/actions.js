@@ -4,6 +4,7 @@ import { offer } from './dialog.js';
 import { changesNothing, effect } from './effect.js';
 import { previewPastGuards } from './override.js';
 import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
+
 const { div, input, label, option, p, select } = tags;
 
 const SHOWN = 20;
@@ -19,16 +20,24 @@ async function coming({ rollout: { pendingPlans: [newest] = [] } = {} }) {
     p({}, `Plan ${newest.generation} waits at ${counted(newest.endpointCount, 'name')}, unless a newer plan replaces it:`),
     version(newest.files) && p({ class: 'quiet' }, version(newest.files)),
     // The plan may also have names that the user may not read.
-    await call('PlanService/DiffPlan', request).then(({ endpoints = [], nextPageToken }) => [
-      grid('Waiting changes', ['name', 'change'], endpoints.map(({ name, live, planned }) => [name, difference(live, planned)])),
-      cut(nextPageToken, `The first ${endpoints.length} are shown.`),
-    ], problem),
+    await call('PlanService/DiffPlan', request).then(
+      ({ endpoints = [], nextPageToken }) => [
+        grid(
+          'Waiting changes',
+          ['name', 'change'],
+          endpoints.map(({ name, live, planned }) => [name, difference(live, planned)]),
+        ),
+        cut(nextPageToken, `The first ${endpoints.length} are shown.`),
+      ],
+      problem,
+    ),
   ];
 }
 
-const nextStage = ({ zone, policy, rollout }) => (rollout.phase === 'ROLL_OUT_PHASE_DONE'
-  ? `The rollout in ${zone} ends, and can no longer be aborted.`
-  : `The rollout in ${zone} continues in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`);
+const nextStage = ({ zone, policy, rollout }) =>
+  rollout.phase === 'ROLL_OUT_PHASE_DONE'
+    ? `The rollout in ${zone} ends, and can no longer be aborted.`
+    : `The rollout in ${zone} continues in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`;
 
 const approved = async preview => [p({}, nextStage(preview.rollout)), await coming(preview)];
 
@@ -36,26 +45,53 @@ const approved = async preview => [p({}, nextStage(preview.rollout)), await comi
 async function obstacles(_, { networks, force }) {
   const { names = [], nextPageToken } = await call('DrainService/SurveyDrain', { networks, force, page: { pageSize: SHOWN } });
   const kept = names.filter(({ cause }) => cause && cause !== 'DRAIN_CAUSE_WAITING_FOR_REFRESH');
-  return kept.length > 0 && [
-    grid('Obstacles', ['name', 'keeps', 'obstacle'], kept.map(({ name, addresses = [], cause, detail }) =>
-      [name, addresses.join(' '), [cause.split('_').slice(2).join(' ').toLowerCase().replace('by hand', 'manually'), detail && `: ${detail}`]])),
-    cut(nextPageToken, `These are the obstacles at the first ${names.length} names.`),
-  ];
+  return (
+    kept.length > 0 && [
+      grid(
+        'Obstacles',
+        ['name', 'keeps', 'obstacle'],
+        kept.map(({ name, addresses = [], cause, detail }) => [
+          name,
+          addresses.join(' '),
+          [cause.split('_').slice(2).join(' ').toLowerCase().replace('by hand', 'manually'), detail && `: ${detail}`],
+        ]),
+      ),
+      cut(nextPageToken, `These are the obstacles at the first ${names.length} names.`),
+    ]
+  );
 }
 
-const overrideField = ({ overrideIds = [] }, isGuarded) => (overrideIds.length > 0 || isGuarded)
-  && label({}, 'Override ids ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off', placeholder: 'if one is granted', defaultValue: overrideIds.join(' ') }));
+const overrideField = ({ overrideIds = [] }, isGuarded) =>
+  (overrideIds.length > 0 || isGuarded) &&
+  label(
+    {},
+    'Override ids ',
+    input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off', placeholder: 'if one is granted', defaultValue: overrideIds.join(' ') }),
+  );
 
 const chosenOverrides = ({ overrides }) => ({ overrideIds: overrides?.value.match(/\d+/g) || [] });
 
 const rollBackFields = (request, isGuarded, types = []) => [
-  types.length > 1 && label({}, 'Record sets ', select({ name: 'type' }, option({ value: '' }, 'all'), types.map(type => option({}, type)))),
+  types.length > 1 &&
+    label(
+      {},
+      'Record sets ',
+      select(
+        { name: 'type' },
+        option({ value: '' }, 'all'),
+        types.map(type => option({}, type)),
+      ),
+    ),
   overrideField(request, isGuarded),
   label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !request.leaveUnfrozen }), ' Also freeze the restored names against all plans'),
 ];
 
 const write = (title, method, firstSet) => ({
-  title, method, subject: request => `${firstSet(request).name} ${firstSet(request).type}`, fields: overrideField, chosen: chosenOverrides,
+  title,
+  method,
+  subject: request => `${firstSet(request).name} ${firstSet(request).type}`,
+  fields: overrideField,
+  chosen: chosenOverrides,
 });
 
 // By the field of an OperatorAction. `chosen` turns the dialog's `fields` into a part of the request.
@@ -102,13 +138,17 @@ export async function prepare(action, extras = {}) {
   const { types, intro, overtaken, back, undo } = extras;
   const [[name, request]] = Object.entries(action);
   const { title, method, subject, more, fields, chosen } = ACTIONS[name];
-  const { tried, notice, overrides, send: sendPastGuards } = await previewPastGuards(
-    assumedOverride => call('OverviewService/PreviewAction', { action, assumedOverride }), { mayOverride: Boolean(chosen) });
+  const {
+    tried,
+    notice,
+    overrides,
+    send: sendPastGuards,
+  } = await previewPastGuards(assumedOverride => call('OverviewService/PreviewAction', { action, assumedOverride }), { mayOverride: Boolean(chosen) });
   if (overtaken && (lacksPrecondition(tried) || failsComparison(tried))) {
     return overtaken();
   }
   const again = changes => prepare({ [name]: { ...request, ...changes } }, extras);
-  const naming = ids => (ids.length > 0 ? { ...request, overrideIds: [...request.overrideIds || [], ...ids] } : request);
+  const naming = ids => (ids.length > 0 ? { ...request, overrideIds: [...(request.overrideIds || []), ...ids] } : request);
   return {
     title,
     subject: subject(request),
@@ -126,19 +166,31 @@ export async function prepare(action, extras = {}) {
 const titleOf = action => ACTIONS[Object.keys(action)[0]].title;
 
 // `types` are the record types of which a rollback can pick one.
-export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(text + ' …', () => prepare(action, { types }), set);
+export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(`${text} …`, () => prepare(action, { types }), set);
 
 // A concern can have several drains, whose buttons then carry their numbers.
-export const actionButtons = (actions = [], set) => actions.map(action =>
-  actionButton(action, set, action.undrain && actions.length > 1 ? { text: `Undrain ${action.undrain.id}` } : {}));
+export const actionButtons = (actions = [], set) =>
+  actions.map(action => actionButton(action, set, action.undrain && actions.length > 1 ? { text: `Undrain ${action.undrain.id}` } : {}));
 
-export const drainButton = (addresses, set, text = 'Drain …') => offer(text, () => ({
-  title: 'What to drain',
-  fields: div({},
-    label({}, 'Addresses or networks ', input({ name: 'networks', class: 'long', required: true, autocomplete: 'off', defaultValue: addresses.join(' ') })),
-    label({}, 'Hours, if it is to end by itself ', input({ name: 'hours', type: 'number', min: 1 })),
-    label({}, input({ name: 'force', type: 'checkbox' }), " Also take out a name's last working address")),
-  next: ({ networks, hours, force }) => prepare({
-    drain: { networks: networks.value.split(/[\s,;]+/).filter(Boolean), force: force.checked, validFor: hours.value ? `${hours.value * HOUR}s` : undefined },
-  }),
-}), set);
+export const drainButton = (addresses, set, text = 'Drain …') =>
+  offer(
+    text,
+    () => ({
+      title: 'What to drain',
+      fields: div(
+        {},
+        label({}, 'Addresses or networks ', input({ name: 'networks', class: 'long', required: true, autocomplete: 'off', defaultValue: addresses.join(' ') })),
+        label({}, 'Hours, if it is to end by itself ', input({ name: 'hours', type: 'number', min: 1 })),
+        label({}, input({ name: 'force', type: 'checkbox' }), " Also take out a name's last working address"),
+      ),
+      next: ({ networks, hours, force }) =>
+        prepare({
+          drain: {
+            networks: networks.value.split(/[\s,;]+/).filter(Boolean),
+            force: force.checked,
+            validFor: hours.value ? `${hours.value * HOUR}s` : undefined,
+          },
+        }),
+    }),
+    set,
+  );

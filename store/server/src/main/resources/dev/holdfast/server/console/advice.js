@@ -10,7 +10,8 @@ function word(value) {
   if (FOR_DOUBLE_QUOTES.test(value)) return `"${value}"`;
   if (FOR_SINGLE_QUOTES.test(value)) return `'${value}'`;
   const escaped = [...new TextEncoder().encode(value.replaceAll('\0', '\ufffd'))].map(octet =>
-    UNESCAPED.test(String.fromCharCode(octet)) ? String.fromCharCode(octet) : `\\${octet.toString(8).padStart(3, '0')}`);
+    UNESCAPED.test(String.fromCharCode(octet)) ? String.fromCharCode(octet) : `\\${octet.toString(8).padStart(3, '0')}`,
+  );
   return `$'${escaped.join('')}'`;
 }
 
@@ -18,7 +19,7 @@ function word(value) {
 export function command(texts, ...values) {
   const [head, afterOptions, options] = [[], [], []];
   const isOption = text => text?.startsWith('--');
-  const operands = hyphenated => hyphenated || afterOptions.length > 0 ? afterOptions : head;
+  const operands = hyphenated => (hyphenated || afterOptions.length > 0 ? afterOptions : head);
   texts.forEach((text, i) => {
     const words = text.split(' ').filter(Boolean);
     words.forEach(it => (options.length > 0 || isOption(it) ? options : operands(false)).push(it));
@@ -27,5 +28,5 @@ export function command(texts, ...values) {
     if (options.length === 0) operands(value.startsWith('-')).push(word(value));
     else options.push(options.pop() + (value.startsWith('-') ? '=' : ' ') + word(value));
   });
-  return [...head, ...options, ...afterOptions.length > 0 ? ['--', ...afterOptions] : []].join(' ');
+  return [...head, ...options, ...(afterOptions.length > 0 ? ['--', ...afterOptions] : [])].join(' ');
 }

@@ -24,34 +24,36 @@ export class ApiError extends Error {
     this.unanswered = Boolean(status.unanswered);
     this.refusals = (status.details || []).flatMap(detail => detail.refusals || []);
     this.isOfForm = Boolean(status.problems);
-    this.problems = status.problems
-      || Object.fromEntries((status.details || []).flatMap(detail => detail.fieldViolations || []).map(({ field, description }) => [field, description]));
+    this.problems =
+      status.problems ||
+      Object.fromEntries((status.details || []).flatMap(detail => detail.fieldViolations || []).map(({ field, description }) => [field, description]));
   }
 }
 
 // `receive` reads the body of a successful response. The time limit covers the body too, because a node can hang in the middle of it.
 async function send(path, method, body, receive = response => response.json(), signal = AbortSignal.timeout(TIME_LIMIT)) {
   try {
-    const response = await fetch('/console/' + path, { method, headers: HEADERS, body, signal });
+    const response = await fetch(`/console/${path}`, { method, headers: HEADERS, body, signal });
     if (!response.ok) {
       throw new ApiError(await response.json());
     }
     return await receive(response);
   } catch (error) {
-    throw error instanceof ApiError ? error
+    throw error instanceof ApiError
+      ? error
       : new ApiError({ code: UNKNOWN, unanswered: true, message: `The node does not answer (${error.message}). Is it running?` });
   }
 }
 
 // `method` as in `ZoneService/ListZones`; `node` is another node to read at.
 export async function call(method, request, node) {
-  const where = node ? '?node=' + encodeURIComponent(node) : '';
-  return send('api/holdfast.v1.' + method + where, 'POST', JSON.stringify(request || {}));
+  const where = node ? `?node=${encodeURIComponent(node)}` : '';
+  return send(`api/holdfast.v1.${method}${where}`, 'POST', JSON.stringify(request || {}));
 }
 
 // Has the node read a form, because the parsers and their rules are there. `name` is one of those in Forms.java.
 export async function readForm(name, input = {}) {
-  const result = await send('forms/' + name, 'POST', JSON.stringify(input));
+  const result = await send(`forms/${name}`, 'POST', JSON.stringify(input));
   if (result.problems) {
     throw new ApiError({ message: Object.values(result.problems).join('; '), problems: result.problems });
   }
@@ -59,7 +61,8 @@ export async function readForm(name, input = {}) {
 }
 
 // The zone file, as a Blob.
-export const exportZone = name => send('export', 'POST', JSON.stringify({ name, read: LOCAL }), response => response.blob(), AbortSignal.timeout(EXPORT_TIME_LIMIT));
+export const exportZone = name =>
+  send('export', 'POST', JSON.stringify({ name, read: LOCAL }), response => response.blob(), AbortSignal.timeout(EXPORT_TIME_LIMIT));
 
 // The request ids of changes whose outcome is unknown, by their content.
 const unknown = new Map();
@@ -123,8 +126,13 @@ export function stream(method, request, receive, failed) {
   (async () => {
     while (!stopping.signal.aborted) {
       try {
-        await send('api/holdfast.v1.' + method, 'POST', JSON.stringify(request()), response => readLines(response, receive),
-          AbortSignal.any([AbortSignal.timeout(TIME_LIMIT), stopping.signal]));
+        await send(
+          `api/holdfast.v1.${method}`,
+          'POST',
+          JSON.stringify(request()),
+          response => readLines(response, receive),
+          AbortSignal.any([AbortSignal.timeout(TIME_LIMIT), stopping.signal]),
+        );
       } catch (error) {
         if (!stopping.signal.aborted) {
           failed(error);

@@ -1,6 +1,7 @@
 // The names whose backends are down, drained or unchecked, as the store sees them.
-import { LOCAL, all } from './api.js';
+import { all, LOCAL } from './api.js';
 import { badge, cut, endpointLink, grid, loaded, part, problem, tags } from './parts.js';
+
 const { a, div } = tags;
 
 const SHOWN = 50;
@@ -40,23 +41,43 @@ export const conditionBadge = kind => KINDS[kind] && badge(kind === 'CONDITION_K
 
 const clients = ({ type, variant }) => (variant ? `${type} rule ${variant}` : type);
 
-const states = values => div({}, values.map(({ value, health, old, drained }) =>
-  div({}, value, ' ', healthBadge(health, old), ' ', drained && badge('', 'drained'))));
+const states = values =>
+  div(
+    {},
+    values.map(({ value, health, old, drained }) => div({}, value, ' ', healthBadge(health, old), ' ', drained && badge('', 'drained'))),
+  );
 
 const row = ({ name, kind, obstacle, rule = '', values = [], choices = [] }) => [
-  endpointLink(name), KINDS[kind],
-  div({}, choices.map(choice => div({ title: choice.explanation }, choices.length > 1 && `${clients(choice)}: `, choice.step))),
+  endpointLink(name),
+  KINDS[kind],
+  div(
+    {},
+    choices.map(choice => div({ title: choice.explanation }, choices.length > 1 && `${clients(choice)}: `, choice.step)),
+  ),
   `${OBSTACLES[obstacle] || '–'} ${rule}`,
-  states(values.filter(({ answered }) => answered)), states(values.filter(({ answered }) => !answered)),
+  states(values.filter(({ answered }) => answered)),
+  states(values.filter(({ answered }) => !answered)),
 ];
 
-export const conditionList = (conditions, error) => part('Conditions', loaded(conditions, error, ({ entries, more }) => [
-  grid('Conditions', ['name', 'condition', 'step', 'obstacle', 'answered', 'not answered'], entries.map(row), 'All names are normal'),
-  cut(more, `The worst ${entries.length} names are shown. 'holdfast conditions --limit N' lists more.`),
-]));
+export const conditionList = (conditions, error) =>
+  part(
+    'Conditions',
+    loaded(conditions, error, ({ entries, more }) => [
+      grid('Conditions', ['name', 'condition', 'step', 'obstacle', 'answered', 'not answered'], entries.map(row), 'All names are normal'),
+      cut(more, `The worst ${entries.length} names are shown. 'holdfast conditions --limit N' lists more.`),
+    ]),
+  );
 
 // The counts in a summary of drift, unless all names are normal.
-export const conditionCounts = ({ conditions = [], conditionsOutdated }) => (conditions.length > 0 || conditionsOutdated) && part('Conditions',
-  conditionsOutdated && problem({ message: 'The node has not computed the newest conditions.' }),
-  grid('Names by condition', ['condition', 'names'], conditions.map(({ kind, count, needsAttention }) =>
-    [a({ href: '#/pools' }, KINDS[kind]), badge(needsAttention ? 'bad' : '', count)]), 'Unknown'));
+export const conditionCounts = ({ conditions = [], conditionsOutdated }) =>
+  (conditions.length > 0 || conditionsOutdated) &&
+  part(
+    'Conditions',
+    conditionsOutdated && problem({ message: 'The node has not computed the newest conditions.' }),
+    grid(
+      'Names by condition',
+      ['condition', 'names'],
+      conditions.map(({ kind, count, needsAttention }) => [a({ href: '#/pools' }, KINDS[kind]), badge(needsAttention ? 'bad' : '', count)]),
+      'Unknown',
+    ),
+  );

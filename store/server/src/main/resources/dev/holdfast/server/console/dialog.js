@@ -1,22 +1,27 @@
 // The dialog of a change: its form, the preview of what would change, and the reason.
 import { effect } from './effect.js';
 import { clock, problem, tags } from './parts.js';
-const { button, dialog, div, form, h2, input, label, p, strong } = tags;
+
+const { button, dialog, div, form, h2, input, label, strong } = tags;
 
 // A button that opens the dialog for the action that `prepare` returns. `set` changes the data of the view.
-export const offer = (text, prepare, set, attributes = {}) => button({
-  type: 'button',
-  key: text,
-  ...attributes,
-  onClick: async () => {
-    try {
-      set({ action: await prepare() });
-      focusStep();
-    } catch (error) {
-      set({ action: { title: 'There is no preview', preview: problem(error) } });
-    }
-  },
-}, text);
+export const offer = (text, prepare, set, attributes = {}) =>
+  button(
+    {
+      type: 'button',
+      key: text,
+      ...attributes,
+      onClick: async () => {
+        try {
+          set({ action: await prepare() });
+          focusStep();
+        } catch (error) {
+          set({ action: { title: 'There is no preview', preview: problem(error) } });
+        }
+      },
+    },
+    text,
+  );
 
 const heading = ({ title, subject }) => (subject ? `${title} ${subject}` : title);
 
@@ -33,12 +38,18 @@ const reveal = element => {
 };
 
 // What the last change has done.
-export const outcome = ({ notice, set }) => notice && div({ class: 'notice', role: 'status', tabindex: -1, key: notice.at, ref: reveal },
-  div({ class: 'actions' },
-    strong({}, `Done at ${clock(notice.at)}: ${heading(notice.action)}`),
-    notice.undo && offer('Roll back …', notice.undo, set),
-    button({ class: 'plain', onClick: () => set({ notice: null }) }, 'Close')),
-  notice.action.result ? div({}, notice.action.result(notice.response)) : effect(notice.response.header));
+export const outcome = ({ notice, set }) =>
+  notice &&
+  div(
+    { class: 'notice', role: 'status', tabindex: -1, key: notice.at, ref: reveal },
+    div(
+      { class: 'actions' },
+      strong({}, `Done at ${clock(notice.at)}: ${heading(notice.action)}`),
+      notice.undo && offer('Roll back …', notice.undo, set),
+      button({ class: 'plain', onClick: () => set({ notice: null }) }, 'Close'),
+    ),
+    notice.action.result ? div({}, notice.action.result(notice.response)) : effect(notice.response.header),
+  );
 
 // Counts the requests of the dialog and its closings, so that only the answer to the last request is shown.
 let requests = 0;
@@ -49,7 +60,10 @@ let reason = '';
 // Puts the cursor where the person has to go on.
 function focusStep() {
   const candidates = ['[aria-invalid=true]', '[data-first]', '[name=reason]', 'input, button'];
-  candidates.map(selector => document.querySelector(`dialog :is(${selector})`)).find(Boolean)?.focus();
+  candidates
+    .map(selector => document.querySelector(`dialog :is(${selector})`))
+    .find(Boolean)
+    ?.focus();
 }
 
 // An action is one step of the dialog. It has a `title`, and these optional parts:
@@ -87,7 +101,10 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
   const advance = async work => {
     const own = ++requests;
     set({ busy: true, actionError: null });
-    const next = await work().then(found => ({ action: found }), error => ({ actionError: error }));
+    const next = await work().then(
+      found => ({ action: found }),
+      error => ({ actionError: error }),
+    );
     if (own === requests && (next.action || next.actionError)) {
       set({ ...next, busy: false });
       focusStep();
@@ -119,20 +136,39 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
   };
   const placesProblems = typeof action.fields === 'function';
   const problems = (placesProblems && actionError?.isOfForm && actionError.problems) || undefined;
-  return dialog({ ref: showOnce, onClose: closed, 'aria-label': action.title, class: action.wide ? 'roomy' : undefined },
-    form({ onSubmit: submit, key: action.title },
+  return dialog(
+    { ref: showOnce, onClose: closed, 'aria-label': action.title, class: action.wide ? 'roomy' : undefined },
+    form(
+      { onSubmit: submit, key: action.title },
       h2({}, heading(action)),
       action.preview && div({ class: 'preview', tabindex: 0 }, action.preview),
       div({ onInput: action.revise && revise }, placesProblems ? action.fields(problems || {}) : action.fields),
-      action.run && label({}, 'Reason ', input({
-        name: 'reason', class: 'long', required: true, maxlength: 500, autocomplete: 'off', autofocus: true, value: reason,
-        onInput: event => { reason = event.target.value; },
-      })),
+      action.run &&
+        label(
+          {},
+          'Reason ',
+          input({
+            name: 'reason',
+            class: 'long',
+            required: true,
+            maxlength: 500,
+            autocomplete: 'off',
+            autofocus: true,
+            value: reason,
+            onInput: event => {
+              reason = event.target.value;
+            },
+          }),
+        ),
       !problems && problem(actionError),
-      div({ class: 'actions' },
+      div(
+        { class: 'actions' },
         (action.run || action.next) && button({ class: action.overrides ? 'risky' : 'go', disabled: busy }, submitText(action)),
         action.back && button({ type: 'button', disabled: busy, onClick: () => advance(async () => action.back()) }, 'Back'),
-        button({ type: 'button', onClick: close }, 'Cancel'))));
+        button({ type: 'button', onClick: close }, 'Cancel'),
+      ),
+    ),
+  );
 }
 
 const showOnce = shown => {

@@ -1,9 +1,10 @@
 // The names that differ from the desired state, and the planners. `#/drift/eu.example.` shows one zone.
 import { command } from './advice.js';
-import { LOCAL, call } from './api.js';
-import { poll } from './polling.js';
+import { call, LOCAL } from './api.js';
 import { conditionCounts } from './conditions.js';
 import { badge, counted, cut, endpointLink, grid, loaded, part, planLink, tags, version, when } from './parts.js';
+import { poll } from './polling.js';
+
 const { a, div, h1, li, p, strong, ul } = tags;
 
 const SHOWN = 100;
@@ -41,7 +42,10 @@ const CAUSES = {
 const why = cause => CAUSES[cause] || 'unknown';
 
 export const start = (zone, set) =>
-  poll(() => call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }), (drift, error) => set({ zone, drift, error })).stop;
+  poll(
+    () => call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }),
+    (drift, error) => set({ zone, drift, error }),
+  ).stop;
 
 // What needs attention beside the names.
 function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) {
@@ -50,14 +54,23 @@ function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unli
     troubledPlannerCount && `Planners in trouble: ${troubledPlannerCount} of ${plannerCount}.`,
     unlistedCount && `Drifting names that did not fit into the planners' reports: ${unlistedCount}.`,
   ].filter(Boolean);
-  return found.length > 0 && div({ class: 'problem', role: 'alert' }, found.map(text => p({}, text)));
+  return (
+    found.length > 0 &&
+    div(
+      { class: 'problem', role: 'alert' },
+      found.map(text => p({}, text)),
+    )
+  );
 }
 
 const nothing = ({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) =>
-  !plannerCount ? 'No planner reports'
-    : silentPlannerCount || troubledPlannerCount || unlistedCount ? 'No drift is known' : 'All names match the desired state';
+  !plannerCount
+    ? 'No planner reports'
+    : silentPlannerCount || troubledPlannerCount || unlistedCount
+      ? 'No drift is known'
+      : 'All names match the desired state';
 
-const zoneLink = zone => a({ href: '#/drift/' + encodeURIComponent(zone) }, zone);
+const zoneLink = zone => a({ href: `#/drift/${encodeURIComponent(zone)}` }, zone);
 
 const name = entry => [
   entry.wholeZone ? ['zone ', zoneLink(entry.name)] : endpointLink(entry.name),
@@ -71,29 +84,46 @@ const name = entry => [
 function zones({ zones: listed = [], zoneCount = 0 }) {
   const shown = listed.slice(0, ZONES_SHOWN);
   const others = Number(zoneCount) - shown.length;
-  return div({}, shown.map(zone => div({}, zoneLink(zone))), others > 0 && `and ${others} more; 'holdfast drift --output json' lists them`);
+  return div(
+    {},
+    shown.map(zone => div({}, zoneLink(zone))),
+    others > 0 && `and ${others} more; 'holdfast drift --output json' lists them`,
+  );
 }
 
-const cloneNotes = ({ gitClone: { branch, fetchedCommit, fetchedSince } = {}, sourceBranch }) => div({},
-  branch && sourceBranch && branch !== sourceBranch && div({}, `It follows the branch ${branch}, but the production branch is ${sourceBranch}.`),
-  fetchedCommit && div({}, `Its clone has not moved to the fetched ${version({ checkout: { commit: fetchedCommit } })} (`, when(fetchedSince),
-    "). Run 'git status' and 'git pull --ff-only' there."));
+const cloneNotes = ({ gitClone: { branch, fetchedCommit, fetchedSince } = {}, sourceBranch }) =>
+  div(
+    {},
+    branch && sourceBranch && branch !== sourceBranch && div({}, `It follows the branch ${branch}, but the production branch is ${sourceBranch}.`),
+    fetchedCommit &&
+      div(
+        {},
+        `Its clone has not moved to the fetched ${version({ checkout: { commit: fetchedCommit } })} (`,
+        when(fetchedSince),
+        "). Run 'git status' and 'git pull --ff-only' there.",
+      ),
+  );
 
 const planner = report => [
   report.planner + (report.caller ? ` (${report.caller})` : ''),
   report.silent ? badge('bad', 'stuck or gone') : report.trouble ? badge('bad', 'in trouble') : badge('good', 'reporting'),
   when(report.reportedAt),
   zones(report),
-  div({},
+  div(
+    {},
     report.silent && div({}, "Restart it. If it has stopped for good, remove it with 'holdfast drift --forget PLANNER'."),
     report.earlierRelease && div({}, 'It is of an earlier release, so its zones are not protected against outdated plan files. Upgrade it.'),
     report.trouble && div({}, report.trouble),
     !report.silent && cloneNotes(report),
-    report.missedCount && div({}, `Differences that only its full reconciliation found: ${report.missedCount}.`)),
+    report.missedCount && div({}, `Differences that only its full reconciliation found: ${report.missedCount}.`),
+  ),
 ];
 
-const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) =>
-  [files.source + (branch ? ` (${branch})` : ''), `${liveZoneCount} of ${counted(zoneCount, 'zone')}`, version(files) || 'files without a commit or number'];
+const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) => [
+  files.source + (branch ? ` (${branch})` : ''),
+  `${liveZoneCount} of ${counted(zoneCount, 'zone')}`,
+  version(files) || 'files without a commit or number',
+];
 
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
   const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);
@@ -101,15 +131,22 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
   return [
     warnings(counts),
     conditionCounts(counts),
-    part('Names',
+    part(
+      'Names',
       cut(nextPageToken, `The first ${entries.length} of ${total} are shown. '${command`holdfast drift --limit ${total}`}' lists all.`),
-      grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
-    steps.size > 0 && part('Next steps', ul({}, [...steps].map(([step, cause]) => li({}, strong({}, why(cause)), ': ', step)))),
+      grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts)),
+    ),
+    steps.size > 0 &&
+      part(
+        'Next steps',
+        ul(
+          {},
+          [...steps].map(([step, cause]) => li({}, strong({}, why(cause)), ': ', step)),
+        ),
+      ),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
     sources.length > 0 && part('Sources', grid('Versions of sources', ['source', 'fully applied in', 'version'], sources.map(source))),
   ];
 }
 
-export const view = ({ zone, drift, error }) => div({},
-  h1({}, zone ? `Drift in ${zone}` : 'Drift'),
-  loaded(drift, error, lists));
+export const view = ({ zone, drift, error }) => div({}, h1({}, zone ? `Drift in ${zone}` : 'Drift'), loaded(drift, error, lists));

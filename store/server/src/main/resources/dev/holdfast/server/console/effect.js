@@ -1,5 +1,6 @@
 // Prints the effect of an action. The node computes it, in the same way for the preview and for the result.
 import { counted, cut, endpointLink, grid, tags } from './parts.js';
+
 const { div, p } = tags;
 
 export const changesNothing = header => (header?.effect?.notes || []).some(({ kind }) => kind === 'EFFECT_KIND_NOTHING_CHANGES');
@@ -8,8 +9,10 @@ function recordSet({ type, removed = [], added = [], omittedCount, ttlSecondsBef
   const minus = text => div({ class: 'removed' }, `− ${type} ${text}`);
   const plus = text => div({ class: 'added' }, `+ ${type} ${text}`);
   return [
-    removed.map(value => minus(`${before} ${value}`)), definitionBefore && minus(definitionBefore),
-    added.map(value => plus(`${after} ${value}`)), definitionAfter && plus(definitionAfter),
+    removed.map(value => minus(`${before} ${value}`)),
+    definitionBefore && minus(definitionBefore),
+    added.map(value => plus(`${after} ${value}`)),
+    definitionAfter && plus(definitionAfter),
     before !== undefined && after !== undefined && before !== after && div({}, `${type} TTL ${before} → ${after}`),
     omittedCount && div({}, `and ${counted(omittedCount, 'more value')}`),
   ];
@@ -21,11 +24,14 @@ const row = ({ name, recordSets = [], omittedCount }) => [
 ];
 
 // From the header of a response. The notes stand above the names, so that a long table does not hide them.
-export const effect = ({ warnings = [], effect: { changedCount = 0, names = [], notes = [] } = {} } = {}) => div({ class: 'effect' },
-  warnings.map(text => p({ class: 'problem' }, text)),
-  notes.map(({ text, warning }) => p({ class: warning && 'problem' }, text)),
-  names.length > 0 && [
-    p({}, `This changes ${counted(changedCount, 'name')} at once.`),
-    grid('Changes of names', ['name', 'change'], names.map(row)),
-    cut(changedCount > names.length, `The first ${names.length} are shown.`),
-  ]);
+export const effect = ({ warnings = [], effect: { changedCount = 0, names = [], notes = [] } = {} } = {}) =>
+  div(
+    { class: 'effect' },
+    warnings.map(text => p({ class: 'problem' }, text)),
+    notes.map(({ text, warning }) => p({ class: warning && 'problem' }, text)),
+    names.length > 0 && [
+      p({}, `This changes ${counted(changedCount, 'name')} at once.`),
+      grid('Changes of names', ['name', 'change'], names.map(row)),
+      cut(changedCount > names.length, `The first ${names.length} are shown.`),
+    ],
+  );

@@ -1,6 +1,6 @@
 // One name: why it answers as it does, what each node answers, its past, guards and freezes. Without a name: a search.
 import { actionButton } from './actions.js';
-import { LOCAL, call, stream, unlessMissing } from './api.js';
+import { call, LOCAL, stream, unlessMissing } from './api.js';
 import { confirmation, offer, outcome } from './dialog.js';
 import { explanation, isHeldAgainstPlans, readExplanation } from './explanation.js';
 import { filters } from './filters.js';
@@ -9,6 +9,7 @@ import { override } from './override.js';
 import { badge, generationLink, grid, loaded, part, records, tags, when, zoneAddress } from './parts.js';
 import { poll } from './polling.js';
 import { recordList, startRecords } from './records.js';
+
 const { a, div, h1, p, section } = tags;
 
 const EVERY = 5000;
@@ -21,7 +22,7 @@ function startOne(name, set) {
   const polls = {};
   // Gives the view `key` and its error, such as `edits` and `editsError`, in place of those from an earlier filter.
   const keep = (key, follow) => {
-    const show = (value, error) => set({ [key]: value, [key + 'Error']: error });
+    const show = (value, error) => set({ [key]: value, [`${key}Error`]: error });
     polls[key]?.stop();
     show();
     polls[key] = follow(show);
@@ -41,8 +42,12 @@ function startOne(name, set) {
   keep('edits', polled(readEdits));
   searchHistory();
   // The watch only makes changes appear sooner. The polls report a node that fails.
-  const stopWatch = stream('RecordSetService/WatchRecordSets', () => ({ selection: { names: [name] }, read: LOCAL }),
-    message => message.endpoints && load(), () => {});
+  const stopWatch = stream(
+    'RecordSetService/WatchRecordSets',
+    () => ({ selection: { names: [name] }, read: LOCAL }),
+    message => message.endpoints && load(),
+    () => {},
+  );
   return () => {
     Object.values(polls).forEach(one => one.stop());
     stopWatch();
@@ -64,7 +69,11 @@ async function readAnswers(name) {
 
 async function answer(name, client, node, own) {
   try {
-    const { endpoints = [], header, clientView } = await call('RecordSetService/GetRecordSets', { names: [name], client, read: LOCAL }, node === own ? '' : node);
+    const {
+      endpoints = [],
+      header,
+      clientView,
+    } = await call('RecordSetService/GetRecordSets', { names: [name], client, read: LOCAL }, node === own ? '' : node);
     return { node, endpoint: endpoints[0], header, client, clientView };
   } catch (error) {
     return { node, error, client };
@@ -73,54 +82,79 @@ async function answer(name, client, node, own) {
 
 export const view = (data, user) => (data.name ? viewOne(data, user) : viewSearch(data));
 
-const viewSearch = data => div({},
-  h1({}, 'Names'),
-  outcome(data),
-  section({ 'aria-label': 'Records' }, recordList(data)),
-  confirmation(data, data.set, data.search));
+const viewSearch = data =>
+  div({}, h1({}, 'Names'), outcome(data), section({ 'aria-label': 'Records' }, recordList(data)), confirmation(data, data.set, data.search));
 
 // What one client gets from a node, and by which rule.
-const forClient = (client, { place, hasPlaces, answers = [] }) => div({},
-  div({ class: 'quiet' }, `${client}: ${place || (hasPlaces ? 'unknown location' : 'the node has no GeoIP database')}`),
-  answers.map(({ recordSet, variant, matched, scopeBits }) => div({},
-    records([recordSet]),
-    scopeBits && div({ class: 'quiet' }, `${variant ? `rule ${variant} (${matched})` : 'default rule'}, scope /${scopeBits}`))));
+const forClient = (client, { place, hasPlaces, answers = [] }) =>
+  div(
+    {},
+    div({ class: 'quiet' }, `${client}: ${place || (hasPlaces ? 'unknown location' : 'the node has no GeoIP database')}`),
+    answers.map(({ recordSet, variant, matched, scopeBits }) =>
+      div({}, records([recordSet]), scopeBits && div({ class: 'quiet' }, `${variant ? `rule ${variant} (${matched})` : 'default rule'}, scope /${scopeBits}`)),
+    ),
+  );
 
 const answered = ({ node, endpoint, header, error, client, clientView }) => [
   node,
-  error ? div({}, badge('bad', 'no answer'), ' ', error.message)
-    : clientView ? forClient(client, clientView) : endpoint?.recordSets ? records(endpoint.recordSets) : 'no records of its own',
+  error
+    ? div({}, badge('bad', 'no answer'), ' ', error.message)
+    : clientView
+      ? forClient(client, clientView)
+      : endpoint?.recordSets
+        ? records(endpoint.recordSets)
+        : 'no records of its own',
   endpoint ? generationLink(endpoint.generation) : '',
   header ? header.revision : '',
 ];
 
 const RULE_SOURCES = { SOURCE_ALWAYS: 'always on', SOURCE_ZONE: 'set for the zone', SOURCE_ENDPOINT: 'set here' };
 
-const frozen = ({ endpoint, zone, onlyPlans, frozenBy, frozenAt, reason }) => p({ class: 'problem frozen' },
-  `Frozen ${onlyPlans ? 'against plans ' : endpoint ? '' : zone ? 'with its zone ' : 'with the whole store '}by ${frozenBy}: ${reason}. Since `, when(frozenAt),
-  onlyPlans ? ' no plan changes this name. The freeze does not stop failover.' : ' this name neither changes nor fails over.');
+const frozen = ({ endpoint, zone, onlyPlans, frozenBy, frozenAt, reason }) =>
+  p(
+    { class: 'problem frozen' },
+    `Frozen ${onlyPlans ? 'against plans ' : endpoint ? '' : zone ? 'with its zone ' : 'with the whole store '}by ${frozenBy}: ${reason}. Since `,
+    when(frozenAt),
+    onlyPlans ? ' no plan changes this name. The freeze does not stop failover.' : ' this name neither changes nor fails over.',
+  );
 
 function buttons({ name, rules: { guards, freezes }, explained, set }) {
   const own = freezes.find(freeze => freeze.endpoint);
-  return div({ class: 'actions' },
+  return div(
+    { class: 'actions' },
     own && actionButton({ unfreeze: { endpoints: [name] } }, set),
     (!own || own.onlyPlans) && actionButton({ freeze: { endpoints: [name] } }, set),
     isHeldAgainstPlans(explained) && actionButton({ giveBack: { names: [name] } }, set),
-    guards.length > 0 && offer('Grant an override …', () => override(name, guards), set));
+    guards.length > 0 && offer('Grant an override …', () => override(name, guards), set),
+  );
 }
 
 function viewOne(data, user) {
   const { name, rules, rulesError, answers, answersError, explained, explainedError, explain, set, load } = data;
-  return div({},
+  return div(
+    {},
     div({ class: 'headline' }, h1({}, name), rules && user.mayChange && buttons(data)),
     rules?.zone && p({}, a({ href: zoneAddress(rules.zone, { name: name.split('@')[0] }) }, `Its records in the zone ${rules.zone}`)),
     outcome(data),
     rules?.freezes.map(frozen),
     explanation(explained, explainedError, explain),
-    part('Answers now', loaded(answers, answersError, () => grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered)))),
+    part(
+      'Answers now',
+      loaded(answers, answersError, () => grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered))),
+    ),
     editList(data, user),
     historyList(data),
-    part('Guards', loaded(rules, rulesError, ({ guards }) => grid('Guards', ['rule', 'limit', 'source'],
-      guards.map(guard => [guard.rule, guard.limit, RULE_SOURCES[guard.source]]), 'None'))),
-    confirmation(data, set, load));
+    part(
+      'Guards',
+      loaded(rules, rulesError, ({ guards }) =>
+        grid(
+          'Guards',
+          ['rule', 'limit', 'source'],
+          guards.map(guard => [guard.rule, guard.limit, RULE_SOURCES[guard.source]]),
+          'None',
+        ),
+      ),
+    ),
+    confirmation(data, set, load),
+  );
 }

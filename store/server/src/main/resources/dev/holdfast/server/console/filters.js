@@ -1,5 +1,6 @@
 // The forms that narrow what a page shows. The address holds their values, so that a link shows the same.
 import { tags } from './parts.js';
+
 const { button, form, input, label } = tags;
 
 export const filters = () => Object.fromEntries(new URLSearchParams(location.hash.split('?')[1]));
@@ -7,10 +8,10 @@ export const filters = () => Object.fromEntries(new URLSearchParams(location.has
 // `changes` has the new values by name. An empty value removes its filter.
 export function setFilters(changes, path = location.hash.split('?')[0]) {
   const query = new URLSearchParams(Object.entries({ ...filters(), ...changes }).filter(([, value]) => value)).toString();
-  history.replaceState(null, '', path + (query && '?' + query));
+  history.replaceState(null, '', path + (query && `?${query}`));
 }
 
-export const absolute = name => (name.endsWith('.') ? name : name + '.');
+export const absolute = name => (name.endsWith('.') ? name : `${name}.`);
 
 const DAY = 86400000;
 
@@ -26,19 +27,27 @@ function timestamp(text) {
 
 export const field = (text, name, more) => label({}, text, input({ name, autocomplete: 'off', defaultValue: filters()[name] || '', ...more }));
 
-export const timeField = (text, name) => field(`${text} (UTC)`, name, { pattern: TIME, placeholder: '[YYYY-MM-DD] HH:MM', title: 'HH:MM or HH:MM:SS, with an optional YYYY-MM-DD before it' });
+export const timeField = (text, name) =>
+  field(`${text} (UTC)`, name, { pattern: TIME, placeholder: '[YYYY-MM-DD] HH:MM', title: 'HH:MM or HH:MM:SS, with an optional YYYY-MM-DD before it' });
 
 // `apply` is called once the address has the values of the fields.
-export const filterForm = (text, apply, ...fields) => form({
-  class: 'filters',
-  onSubmit: event => {
-    event.preventDefault();
-    const inputs = [...event.target.querySelectorAll('input')];
-    inputs.forEach(one => { one.value = one.pattern === TIME && one.value ? timestamp(one.value) : one.value.trim(); });
-    setFilters(Object.fromEntries(inputs.map(({ name, value }) => [name, value])));
-    apply();
-  },
-}, ...fields, button({}, text));
+export const filterForm = (text, apply, ...fields) =>
+  form(
+    {
+      class: 'filters',
+      onSubmit: event => {
+        event.preventDefault();
+        const inputs = [...event.target.querySelectorAll('input')];
+        inputs.forEach(one => {
+          one.value = one.pattern === TIME && one.value ? timestamp(one.value) : one.value.trim();
+        });
+        setFilters(Object.fromEntries(inputs.map(({ name, value }) => [name, value])));
+        apply();
+      },
+    },
+    ...fields,
+    button({}, text),
+  );
 
 export const spanFields = () => [timeField('From', 'since'), timeField('Until', 'until')];
 

@@ -1,7 +1,8 @@
 // Reads the journal, the newest entry first, and shows its entries and its gaps.
-import { LOCAL, call } from './api.js';
+import { call, LOCAL } from './api.js';
 import { clock, difference, endpointLink, grid, inWholeSeconds, loaded, planReason, tags } from './parts.js';
 import { poll } from './polling.js';
+
 const { button, details, div, p, summary } = tags;
 
 const STEP = 50;
@@ -32,8 +33,12 @@ export const selection = ({ cause }) => SELECTIONS[cause];
 const sequenceOf = ({ entry, gap }) => Number(entry ? entry.sequence : gap.firstSequence);
 
 async function readPage(request) {
-  const { entries = [], gaps = [], continueFrom, newestSequence } =
-    await call('AuditService/ReadJournal', { ...request, newestFirst: true, limit: STEP, read: LOCAL });
+  const {
+    entries = [],
+    gaps = [],
+    continueFrom,
+    newestSequence,
+  } = await call('AuditService/ReadJournal', { ...request, newestFirst: true, limit: STEP, read: LOCAL });
   const items = [...entries.map(entry => ({ entry })), ...gaps.map(gap => ({ gap }))];
   return { items: items.sort((one, other) => sequenceOf(other) - sequenceOf(one)), continueFrom, newestSequence };
 }
@@ -81,22 +86,34 @@ export function followJournal(filter, done) {
 }
 
 function gapRow({ firstSequence, lastSequence, since, until, cause }) {
-  const span = `entries ${firstSequence} to ${lastSequence}${since ? ', from ' + clock(since) : ''}${until ? ', until ' + clock(until) : ''}`;
-  return div({ class: 'gap' }, cause === 'CAUSE_NOT_KEPT'
-    ? `The journal does not keep ${span}. They are too old, or the journal was switched off.`
-    : `The journal lacks ${span}, because ${GAP_CAUSES[cause] || 'of an unknown cause'}. Any name may have changed in this gap.`);
+  const span = `entries ${firstSequence} to ${lastSequence}${since ? `, from ${clock(since)}` : ''}${until ? `, until ${clock(until)}` : ''}`;
+  return div(
+    { class: 'gap' },
+    cause === 'CAUSE_NOT_KEPT'
+      ? `The journal does not keep ${span}. They are too old, or the journal was switched off.`
+      : `The journal lacks ${span}, because ${GAP_CAUSES[cause] || 'of an unknown cause'}. Any name may have changed in this gap.`,
+  );
 }
 
 // `rows` returns the rows of one entry.
-export const journalTable = (journal, error, caption, columns, rows, empty) => loaded(journal, error, ({ items, isSearching, showOlder }) => [
-  grid(caption, columns, items.flatMap(({ entry, gap }) => (gap ? [gapRow(gap)] : rows(entry))), showOlder ? 'Nothing is found so far.' : empty),
-  showOlder && p({ class: 'quiet cut', role: 'status' }, isSearching ? 'Searching older entries'
-    : ['The journal has older entries. ', button({ onClick: showOlder }, 'Show older entries')]),
-]);
+export const journalTable = (journal, error, caption, columns, rows, empty) =>
+  loaded(journal, error, ({ items, isSearching, showOlder }) => [
+    grid(
+      caption,
+      columns,
+      items.flatMap(({ entry, gap }) => (gap ? [gapRow(gap)] : rows(entry))),
+      showOlder ? 'Nothing is found so far.' : empty,
+    ),
+    showOlder &&
+      p(
+        { class: 'quiet cut', role: 'status' },
+        isSearching ? 'Searching older entries' : ['The journal has older entries. ', button({ onClick: showOlder }, 'Show older entries')],
+      ),
+  ]);
 
 // The enactor only carries a plan out, so the plan's own author comes first.
-export const author = ({ caller, planAuthor }) => (planAuthor && planAuthor !== caller
-  ? [planAuthor, div({ class: 'quiet' }, `enacted by ${caller}`)] : caller);
+export const author = ({ caller, planAuthor }) =>
+  planAuthor && planAuthor !== caller ? [planAuthor, div({ class: 'quiet' }, `enacted by ${caller}`)] : caller;
 
 export function reasonOf({ reason, commit, branch, planReason: given }) {
   const ofPlan = planReason({ files: { checkout: { commit, branch } }, reason: given });
@@ -117,6 +134,7 @@ export const changedNames = ({ names }) => [
 // The note on the names that an entry has changed beside those in `shown`.
 export function otherChanges({ changesUnknown, unchanged, changedNameCount = 0 }, shown) {
   const others = changedNameCount - shown.reduce((sum, { names }) => sum + names.length, 0);
-  return changesUnknown && !unchanged ? div({ class: 'gap' }, 'No journal has the changes of this entry.')
+  return changesUnknown && !unchanged
+    ? div({ class: 'gap' }, 'No journal has the changes of this entry.')
     : others > 0 && div({ class: 'quiet' }, `Other names that changed in this step: ${others}. The page of each name shows its change.`);
 }

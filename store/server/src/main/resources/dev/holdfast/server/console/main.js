@@ -1,22 +1,33 @@
 // The page: finds the view that the address names, and draws it again whenever its data changes.
-import { h, render } from './preact.js';
+
 import { call, session } from './api.js';
-import { clock, problem, tags } from './parts.js';
-import { OLD_AFTER, isOld, poll, readAt } from './polling.js';
-import * as overview from './overview.js';
-import * as endpoint from './endpoint.js';
-import * as plan from './plan.js';
-import * as pools from './pools.js';
 import * as audit from './audit.js';
 import * as drift from './drift.js';
+import * as endpoint from './endpoint.js';
+import * as overview from './overview.js';
+import { clock, problem, tags } from './parts.js';
+import * as plan from './plan.js';
+import { isOld, OLD_AFTER, poll, readAt } from './polling.js';
+import * as pools from './pools.js';
+import { h, render } from './preact.js';
+import * as traffic from './traffic.js';
 import * as zone from './zone.js';
 import * as zones from './zones.js';
-import * as traffic from './traffic.js';
+
 const { a, button, div, form, h1, header, img, input, label, main, nav, p, pre, span, strong } = tags;
 
 // By the first part of the address after `#/`.
 const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zone, zones, traffic };
-const LINKS = [['', 'Overview'], ['endpoint', 'Names'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones'], ['traffic', 'Traffic']];
+const LINKS = [
+  ['', 'Overview'],
+  ['endpoint', 'Names'],
+  ['plan', 'Plans'],
+  ['pools', 'Pools'],
+  ['audit', 'Audit'],
+  ['drift', 'Drift'],
+  ['zones', 'Zones'],
+  ['traffic', 'Traffic'],
+];
 
 const STATUS_EVERY = 3000;
 const SECOND = 1000;
@@ -55,47 +66,64 @@ function open() {
   draw();
 }
 
-const SignIn = () => form({
-  class: 'sign-in',
-  onSubmit: async event => {
-    event.preventDefault();
-    const token = event.target.elements.token.value;
-    try {
-      await session.begin(token);
-      location.reload();
-    } catch (error) {
-      user = { ...user, error };
-      draw();
-    }
-  },
-},
-h1({}, 'Sign in'),
-p({}, 'Sign in with a token, or open this page with a client certificate. An administrator of the cluster creates a token with this command:'),
-pre({}, 'holdfast access token create web --for NAME --expires-in 1d'),
-p({ class: 'quiet' }, "NAME is the principal whose roles you get, and 'web' is a name for the token that no other token has. ",
-  "For a cluster on your own machine, 'holdfast up' prints the whole command."),
-label({}, 'Token ', input({ name: 'token', type: 'password', autocomplete: 'off', required: true })),
-button({}, 'Sign in'),
-problem(user.error));
+const SignIn = () =>
+  form(
+    {
+      class: 'sign-in',
+      onSubmit: async event => {
+        event.preventDefault();
+        const token = event.target.elements.token.value;
+        try {
+          await session.begin(token);
+          location.reload();
+        } catch (error) {
+          user = { ...user, error };
+          draw();
+        }
+      },
+    },
+    h1({}, 'Sign in'),
+    p({}, 'Sign in with a token, or open this page with a client certificate. An administrator of the cluster creates a token with this command:'),
+    pre({}, 'holdfast access token create web --for NAME --expires-in 1d'),
+    p(
+      { class: 'quiet' },
+      "NAME is the principal whose roles you get, and 'web' is a name for the token that no other token has. ",
+      "For a cluster on your own machine, 'holdfast up' prints the whole command.",
+    ),
+    label({}, 'Token ', input({ name: 'token', type: 'password', autocomplete: 'off', required: true })),
+    button({}, 'Sign in'),
+    problem(user.error),
+  );
 
 async function signOut() {
   await session.end();
   location.reload();
 }
 
-const Top = () => header({},
-  span({ class: 'product' }, img({ src: '/console/icon.svg', alt: '' }), 'Holdfast'),
-  nav({ 'aria-label': 'Views' }, LINKS.map(([link, text]) =>
-    a({ href: '#/' + link, 'aria-current': link === (current === 'zone' ? 'zones' : current) ? 'page' : undefined }, text))),
-  span({ class: 'user' }, user.caller ? `${user.caller} at ${user.node}, read at ${clock(readAt())}` : '',
-    user.token && button({ class: 'plain', onClick: signOut }, 'Sign out')));
+const Top = () =>
+  header(
+    {},
+    span({ class: 'product' }, img({ src: '/console/icon.svg', alt: '' }), 'Holdfast'),
+    nav(
+      { 'aria-label': 'Views' },
+      LINKS.map(([link, text]) => a({ href: `#/${link}`, 'aria-current': link === (current === 'zone' ? 'zones' : current) ? 'page' : undefined }, text)),
+    ),
+    span(
+      { class: 'user' },
+      user.caller ? `${user.caller} at ${user.node}, read at ${clock(readAt())}` : '',
+      user.token && button({ class: 'plain', onClick: signOut }, 'Sign out'),
+    ),
+  );
 
 // Why the page may not show the present state of the cluster. A node that answers can still have a stale replica.
 function ageWarning() {
   if (isOld()) {
     const others = (status?.members || []).filter(member => member.nodeId !== user.node && member.httpAddress);
-    return [strong({}, 'This page is out of date.'), ` Node ${user.node} has not answered its reads since ${clock(readAt())}. `,
-      others.length > 0 ? ['Try the console of another node:', others.map(consoleLink)] : "Check the node with 'holdfast status'."];
+    return [
+      strong({}, 'This page is out of date.'),
+      ` Node ${user.node} has not answered its reads since ${clock(readAt())}. `,
+      others.length > 0 ? ['Try the console of another node:', others.map(consoleLink)] : "Check the node with 'holdfast status'.",
+    ];
   }
   if (!status) {
     return null;
@@ -117,9 +145,14 @@ function draw() {
   drawnAsOld = isOld();
   const warning = ageWarning();
   const view = user.caller ? VIEWS[current].view(data, user) : h(SignIn);
-  render(div({ id: 'page' }, h(Top), main({},
-    warning && p({ class: 'problem outdated', role: 'status' }, warning),
-    div({ key: visits, class: drawnAsOld ? 'old' : undefined }, view))), document.body);
+  render(
+    div(
+      { id: 'page' },
+      h(Top),
+      main({}, warning && p({ class: 'problem outdated', role: 'status' }, warning), div({ key: visits, class: drawnAsOld ? 'old' : undefined }, view)),
+    ),
+    document.body,
+  );
 }
 
 // Digits open the views, `/` goes to the search field, and a button may name a key of its own.
@@ -131,7 +164,7 @@ function key(event) {
   const search = document.querySelector('input[type=search]');
   const own = [...document.querySelectorAll('[aria-keyshortcuts]')].find(one => one.getAttribute('aria-keyshortcuts') === event.key);
   if (link) {
-    location.hash = '#/' + link[0];
+    location.hash = `#/${link[0]}`;
   } else if (own) {
     event.preventDefault();
     own.focus();
@@ -156,10 +189,14 @@ async function begin() {
   addEventListener('keydown', key);
   open();
   // The last status stays after an error, because it has the addresses of the other nodes.
-  poll(() => call('ClusterService/Status'), found => {
-    status = found || status;
-    draw();
-  }, STATUS_EVERY);
+  poll(
+    () => call('ClusterService/Status'),
+    found => {
+      status = found || status;
+      draw();
+    },
+    STATUS_EVERY,
+  );
   setInterval(() => isOld() !== drawnAsOld && draw(), SECOND);
 }
 

@@ -2,6 +2,7 @@
 import { command } from './advice.js';
 import { change, readForm } from './api.js';
 import { counted, problem, tags } from './parts.js';
+
 const { div, input, label, li, option, p, select, ul } = tags;
 
 const OVERRIDABLE = ['never-empty', 'min-addresses', 'max-removal', 'velocity', 'ttl-range', 'families', 'allowed-networks'];
@@ -16,22 +17,41 @@ export const override = (name, guards) => {
   const rules = guards.filter(guard => OVERRIDABLE.includes(guard.rule));
   return {
     title: 'Grant an override',
-    preview: div({},
+    preview: div(
+      {},
       p({}, `Changes of ${name} that name the override may break the chosen rule:`),
-      ul({}, rules.map(({ rule, limit }) => li({}, `${rule}: ${limit}`)))),
-    fields: div({},
-      label({}, 'Rule ', select({ name: 'rule' }, rules.map(({ rule }) => option({}, rule)))),
+      ul(
+        {},
+        rules.map(({ rule, limit }) => li({}, `${rule}: ${limit}`)),
+      ),
+    ),
+    fields: div(
+      {},
+      label(
+        {},
+        'Rule ',
+        select(
+          { name: 'rule' },
+          rules.map(({ rule }) => option({}, rule)),
+        ),
+      ),
       label({}, 'Hours ', input({ name: 'hours', type: 'number', min: 1, max: 168, defaultValue: 1, required: true })),
-      label({}, 'Changes ', input({ name: 'uses', type: 'number', min: 1, max: 1000000, defaultValue: 1, required: true }))),
-    run: (reason, { rule, hours, uses }) => change('OverrideService/GrantOverride',
-      { rules: [rule.value], endpoints: [name], expiresIn: `${hours.value * HOUR}s`, uses: Number(uses.value) }, reason),
-    result: response => `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with ` +
+      label({}, 'Changes ', input({ name: 'uses', type: 'number', min: 1, max: 1000000, defaultValue: 1, required: true })),
+    ),
+    run: (reason, { rule, hours, uses }) =>
+      change(
+        'OverrideService/GrantOverride',
+        { rules: [rule.value], endpoints: [name], expiresIn: `${hours.value * HOUR}s`, uses: Number(uses.value) },
+        reason,
+      ),
+    result: response =>
+      `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with ` +
       command`holdfast plan enact GEN ${name} --override ${response.override.id}`,
   };
 };
 
-const neededBy = refusals => Object.fromEntries(['rules', 'endpoints'].map(field =>
-  [field, [...new Set(refusals.flatMap(({ neededOverride }) => neededOverride[field]))]]));
+const neededBy = refusals =>
+  Object.fromEntries(['rules', 'endpoints'].map(field => [field, [...new Set(refusals.flatMap(({ neededOverride }) => neededOverride[field]))]]));
 
 const sizeOf = ({ rules, endpoints }) => rules.length + endpoints.length;
 
@@ -69,8 +89,11 @@ export async function previewPastGuards(tryWith, { mayOverride = true } = {}) {
     tried,
     notice: [
       refusalsOf(lifted, { offersOverride: true }),
-      p({}, `You may override ${rules.join(', ')} at ${endpoints.length > NAMES_SHOWN ? counted(endpoints.length, 'name') : endpoints.join(', ')} `,
-        'for the following change. The audit log records the override with your reason.'),
+      p(
+        {},
+        `You may override ${rules.join(', ')} at ${endpoints.length > NAMES_SHOWN ? counted(endpoints.length, 'name') : endpoints.join(', ')} `,
+        'for the following change. The audit log records the override with your reason.',
+      ),
     ],
     overrides: true,
     send: senderWith({ rules, endpoints }, tryWith),
@@ -96,7 +119,9 @@ function senderWith(needed, tryWith) {
     if (!(await tryWith(undefined)).refusals) {
       return sendWith([]);
     }
-    const { override: { id } } = await change('OverrideService/GrantOverride', { ...needed, expiresIn: VALIDITY_FOR_ONE_CHANGE, uses: 1 }, reason);
+    const {
+      override: { id },
+    } = await change('OverrideService/GrantOverride', { ...needed, expiresIn: VALIDITY_FOR_ONE_CHANGE, uses: 1 }, reason);
     try {
       return await sendWith([id]);
     } catch (error) {

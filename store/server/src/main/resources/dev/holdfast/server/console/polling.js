@@ -24,7 +24,10 @@ export function poll(read, done, every = EVERY) {
     }
     busy = true;
     again = false;
-    const [result, error] = await read().then(found => [found], failure => [undefined, failure]);
+    const [result, error] = await read().then(
+      found => [found],
+      failure => [undefined, failure],
+    );
     busy = false;
     if (respondedAt.has(once)) {
       if (!error?.unanswered) {

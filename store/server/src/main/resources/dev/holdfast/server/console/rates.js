@@ -7,8 +7,8 @@ const SAMPLES = 60;
 const sum = codes => Object.values(codes).reduce((total, rate) => total + rate, 0);
 
 // By response code. A node that has restarted counts from 0 again.
-const perSecond = (before = [], after = [], seconds) => Object.fromEntries(after.map(({ rcode, count }) =>
-  [rcode, Math.max(0, count - (before.find(one => one.rcode === rcode)?.count || 0)) / seconds]));
+const perSecond = (before = [], after = [], seconds) =>
+  Object.fromEntries(after.map(({ rcode, count }) => [rcode, Math.max(0, count - (before.find(one => one.rcode === rcode)?.count || 0)) / seconds]));
 
 function next(last, status) {
   const at = Date.now();
@@ -27,8 +27,17 @@ export function followRates(request, done) {
   let nodes = {};
   return poll(async () => {
     const { members = [], nodeId: own } = await call('ClusterService/Status');
-    nodes = Object.fromEntries(await Promise.all(members.map(async ({ nodeId: id }) =>
-      [id, await call('ClusterService/Status', request, id === own ? '' : id).then(status => next(nodes[id], status), error => ({ error }))])));
+    nodes = Object.fromEntries(
+      await Promise.all(
+        members.map(async ({ nodeId: id }) => [
+          id,
+          await call('ClusterService/Status', request, id === own ? '' : id).then(
+            status => next(nodes[id], status),
+            error => ({ error }),
+          ),
+        ]),
+      ),
+    );
     return nodes;
   }, done).stop;
 }
@@ -36,8 +45,15 @@ export function followRates(request, done) {
 // The rates of one zone at all nodes together; undefined if no node counts it.
 export function zoneRates(nodes, zone) {
   const counted = Object.values(nodes).flatMap(node => Object.entries(node.zones?.get(zone) || {}));
-  return counted.length > 0 ? counted.reduce((codes, [code, rate]) => ({ ...codes, [code]: (codes[code] || 0) + rate }), {}) : undefined;
+  const codes = {};
+  for (const [code, rate] of counted) {
+    codes[code] = (codes[code] || 0) + rate;
+  }
+  return counted.length > 0 ? codes : undefined;
 }
 
-export const rateText = codes => Object.entries(codes).filter(([, rate]) => rate > 0)
-  .map(([code, rate]) => `${code}\u00a0${rate.toFixed(rate < 10 ? 1 : 0)}/s`).join(', ') || 'no queries';
+export const rateText = codes =>
+  Object.entries(codes)
+    .filter(([, rate]) => rate > 0)
+    .map(([code, rate]) => `${code}\u00a0${rate.toFixed(rate < 10 ? 1 : 0)}/s`)
+    .join(', ') || 'no queries';

@@ -1,8 +1,10 @@
 // The form of one record set. The node says which fields each type has, and finds the problems in them.
-import { Component } from './preact.js';
+
 import { readForm } from './api.js';
 import { capitalized, checkbox, textField } from './fields.js';
 import { allValues, policyLines, tags } from './parts.js';
+import { Component } from './preact.js';
+
 const { button, div, fieldset, label, legend, optgroup, option, p, select } = tags;
 
 const COMMON_TYPES = ['A', 'AAAA', 'CNAME', 'MX', 'TXT', 'SRV', 'CAA', 'NS', 'PTR', 'HTTPS'];
@@ -34,7 +36,13 @@ export async function readTypes() {
 // `own` is a type to offer even if the node does not list it.
 export function typeOptions(types, own) {
   const rare = new Set([...types.map(({ type }) => type), own].filter(type => type && !COMMON_TYPES.includes(type)).sort());
-  return [COMMON_TYPES.map(type => option({ value: type }, type)), optgroup({ label: 'Other types' }, [...rare].map(type => option({ value: type }, type)))];
+  return [
+    COMMON_TYPES.map(type => option({ value: type }, type)),
+    optgroup(
+      { label: 'Other types' },
+      [...rare].map(type => option({ value: type }, type)),
+    ),
+  ];
 }
 
 const layoutOf = type => known.find(one => one.type === type) || { labels: ['value'] };
@@ -98,18 +106,23 @@ export class RecordEditor extends Component {
       draft.rows.splice(i, 1);
       this.outdate(Math.max(0, i - 1));
     };
-    return div({ class: 'value', role: 'group', 'aria-label': `Value ${i + 1}` },
-      labels.map((text, j) => textField(capitalized(text), texts, j, {
-        name: `values.${i}.${j}`,
-        problem: problems[`values.${i}.${j}`],
-        width: NARROW.includes(text) ? 'narrow' : '',
-        control: ['text', 'value'].includes(text) ? 'growing' : 'line',
-        placeholder: EXAMPLES[draft.type]?.[j],
-        first: i === 0 && j === 0 && !this.props.zone,
-      })),
-      mayHaveWeights && draft.isWeighted
-        && textField('Weight', draft.rows[i], 'weight', { name: `weights.${i}`, problem: problems[`weights.${i}`], width: 'narrow', inputmode: 'numeric' }),
-      draft.rows.length > 1 && button({ type: 'button', 'aria-label': `Remove value ${i + 1}`, onClick: remove }, 'Remove'));
+    return div(
+      { class: 'value', role: 'group', 'aria-label': `Value ${i + 1}` },
+      labels.map((text, j) =>
+        textField(capitalized(text), texts, j, {
+          name: `values.${i}.${j}`,
+          problem: problems[`values.${i}.${j}`],
+          width: NARROW.includes(text) ? 'narrow' : '',
+          control: ['text', 'value'].includes(text) ? 'growing' : 'line',
+          placeholder: EXAMPLES[draft.type]?.[j],
+          first: i === 0 && j === 0 && !this.props.zone,
+        }),
+      ),
+      mayHaveWeights &&
+        draft.isWeighted &&
+        textField('Weight', draft.rows[i], 'weight', { name: `weights.${i}`, problem: problems[`weights.${i}`], width: 'narrow', inputmode: 'numeric' }),
+      draft.rows.length > 1 && button({ type: 'button', 'aria-label': `Remove value ${i + 1}`, onClick: remove }, 'Remove'),
+    );
   }
 
   values(problems) {
@@ -117,33 +130,73 @@ export class RecordEditor extends Component {
     const { variants } = recordSetOf(base, draft.type) || {};
     const add = () => this.outdate(draft.rows.push(emptyRow(draft.type)) - 1);
     return [
-      fieldset({},
+      fieldset(
+        {},
         legend({}, variants && !draft.dropsVariants ? 'Values of the default rule' : 'Values'),
         draft.rows.map((row, i) => this.row(row, i, problems)),
-        div({ class: 'actions' },
+        div(
+          { class: 'actions' },
           button({ type: 'button', onClick: add }, 'Add a value'),
-          layoutOf(draft.type).mayHaveWeights && checkbox('Answer with one value, chosen by weight', draft, 'isWeighted', this.redraw))),
-      variants && div({ class: 'aside' },
-        p({}, draft.dropsVariants ? 'These variants are removed, so all clients get the values above:' : 'Some clients get these variants, which stay as they are:'),
-        div({ class: 'records' }, allValues({ variants }).map(line => div({}, line))),
-        checkbox('Remove the variants', draft, 'dropsVariants', this.redraw)),
+          layoutOf(draft.type).mayHaveWeights && checkbox('Answer with one value, chosen by weight', draft, 'isWeighted', this.redraw),
+        ),
+      ),
+      variants &&
+        div(
+          { class: 'aside' },
+          p(
+            {},
+            draft.dropsVariants
+              ? 'These variants are removed, so all clients get the values above:'
+              : 'Some clients get these variants, which stay as they are:',
+          ),
+          div(
+            { class: 'records' },
+            allValues({ variants }).map(line => div({}, line)),
+          ),
+          checkbox('Remove the variants', draft, 'dropsVariants', this.redraw),
+        ),
     ];
   }
 
   render({ draft, base, zone, problems: found }) {
     const problems = found === this.outdated ? {} : found;
     const onlyTtl = keepsPolicy(draft, base);
-    return div({ class: 'editor' },
-      div({ class: 'value' },
-        zone && textField('Name', draft, 'name', { problem: problems.name, hint: `Relative to ${zone} Leave it empty for the apex.`, placeholder: 'www', first: true }),
-        div({ class: 'field narrow' },
+    return div(
+      { class: 'editor' },
+      div(
+        { class: 'value' },
+        zone &&
+          textField('Name', draft, 'name', {
+            problem: problems.name,
+            hint: `Relative to ${zone} Leave it empty for the apex.`,
+            placeholder: 'www',
+            first: true,
+          }),
+        div(
+          { class: 'field narrow' },
           label({ for: 'field-type' }, 'Type'),
-          select({ id: 'field-type', value: draft.type, onChange: event => this.changeType(event.target.value) }, typeOptions(known, draft.type))),
-        textField('TTL', draft, 'ttl', { problem: problems.ttl, hint: 'Seconds, or 1h', width: 'narrow', first: onlyTtl })),
-      policyOf(base, draft.type) && div({ class: 'aside' },
-        p({}, onlyTtl ? 'This routing policy selects the values. It stays, and only the TTL changes:' : 'This routing policy is removed, so the record set no longer fails over:'),
-        div({ class: 'records' }, policyLines(base.definition).filter(line => line.startsWith(draft.type + ' ')).map(line => div({}, line))),
-        checkbox('Replace the routing policy with static values', draft, 'isStatic', this.redraw)),
-      !onlyTtl && this.values(problems));
+          select({ id: 'field-type', value: draft.type, onChange: event => this.changeType(event.target.value) }, typeOptions(known, draft.type)),
+        ),
+        textField('TTL', draft, 'ttl', { problem: problems.ttl, hint: 'Seconds, or 1h', width: 'narrow', first: onlyTtl }),
+      ),
+      policyOf(base, draft.type) &&
+        div(
+          { class: 'aside' },
+          p(
+            {},
+            onlyTtl
+              ? 'This routing policy selects the values. It stays, and only the TTL changes:'
+              : 'This routing policy is removed, so the record set no longer fails over:',
+          ),
+          div(
+            { class: 'records' },
+            policyLines(base.definition)
+              .filter(line => line.startsWith(`${draft.type} `))
+              .map(line => div({}, line)),
+          ),
+          checkbox('Replace the routing policy with static values', draft, 'isStatic', this.redraw),
+        ),
+      !onlyTtl && this.values(problems),
+    );
   }
 }

@@ -3,6 +3,7 @@ import { call } from './api.js';
 import { absolute, field, filterForm, filters } from './filters.js';
 import { badge, cut, grid, loaded, part, problem, tags } from './parts.js';
 import { poll } from './polling.js';
+
 const { a, div, h1, span } = tags;
 
 const EVERY = 5000;
@@ -20,25 +21,34 @@ export function start(_, set) {
 
 const figures = ({ queries = 0, perSecond = 0 }) => [String(queries), perSecond.toFixed(1)];
 
-const list = (title, column, counts = [], show = key => key) => part(title,
-  grid(title, [column, 'queries', 'QPS'], counts.map(count => [show(count.key), ...figures(count)]), 'No queries'));
+const list = (title, column, counts = [], show = key => key) =>
+  part(
+    title,
+    grid(
+      title,
+      [column, 'queries', 'QPS'],
+      counts.map(count => [show(count.key), ...figures(count)]),
+      'No queries',
+    ),
+  );
 
-const zoneLink = zone => (zone ? a({ href: '#/traffic?' + new URLSearchParams({ ...filters(), zone }) }, zone) : '(no zone)');
+const zoneLink = zone => (zone ? a({ href: `#/traffic?${new URLSearchParams({ ...filters(), zone })}` }, zone) : '(no zone)');
 
-const nodeRow = node => (node.problem
-  ? [node.nodeId, badge('bad', 'missing'), '', '']
-  : [node.nodeId, `${Math.round(parseFloat(node.covered))} s`, ...figures(node)]);
+const nodeRow = node =>
+  node.problem ? [node.nodeId, badge('bad', 'missing'), '', ''] : [node.nodeId, `${Math.round(parseFloat(node.covered))} s`, ...figures(node)];
 
 const lists = ({ nodes, responseCodes, zones, names, clientNetworks, estimated, partial }) => [
   nodes.map(node => node.problem && problem({ message: node.problem })),
   cut(partial, 'The statistics cover only the zones and names that you may read.'),
   cut(estimated, 'The counts are estimates, and rare entries may be missing.'),
-  div({ class: 'traffic' },
+  div(
+    { class: 'traffic' },
     part('Nodes', grid('Nodes', ['node', 'covers', 'queries', 'QPS'], nodes.map(nodeRow))),
     list('Responses', 'response', responseCodes),
     list('Zones', 'zone', zones, zoneLink),
     list('Client networks', 'network', clientNetworks),
-    list('Names', 'name', names, name => span({}, name))),
+    list('Names', 'name', names, name => span({}, name)),
+  ),
 ];
 
 export const view = ({ traffic, error, refresh }) => [

@@ -7,6 +7,7 @@ import { addStep } from './record-changes.js';
 import { recordList, startRecords } from './records.js';
 import { startFacts, zoneFacts } from './zone-facts.js';
 import { importStep } from './zone-forms.js';
+
 const { button, div, h1, p, section } = tags;
 
 const DOWNLOAD_KEPT = 60000;
@@ -26,7 +27,7 @@ async function download(name, set) {
   set({ isExporting: true, exportError: null });
   try {
     const href = URL.createObjectURL(await exportZone(name));
-    Object.assign(document.createElement('a'), { href, download: name === '.' ? 'root.zone' : name + 'zone' }).click();
+    Object.assign(document.createElement('a'), { href, download: name === '.' ? 'root.zone' : `${name}zone` }).click();
     setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_KEPT);
     set({ isExporting: false });
   } catch (exportError) {
@@ -34,10 +35,13 @@ async function download(name, set) {
   }
 }
 
-const buttons = ({ name, records: { mayReadAll, mayChangeAll, mayChangeSome } = {}, isExporting, set }) => div({ class: 'actions' },
-  mayChangeSome && offer('Add a record set …', () => addStep(name), set, { class: 'go', 'aria-keyshortcuts': 'a' }),
-  mayChangeAll && offer('Import …', () => importStep({ zone: name }), set),
-  mayReadAll && button({ 'aria-disabled': isExporting, onClick: () => isExporting || download(name, set) }, isExporting ? 'Exporting' : 'Export'));
+const buttons = ({ name, records: { mayReadAll, mayChangeAll, mayChangeSome } = {}, isExporting, set }) =>
+  div(
+    { class: 'actions' },
+    mayChangeSome && offer('Add a record set …', () => addStep(name), set, { class: 'go', 'aria-keyshortcuts': 'a' }),
+    mayChangeAll && offer('Import …', () => importStep({ zone: name }), set),
+    mayReadAll && button({ 'aria-disabled': isExporting, onClick: () => isExporting || download(name, set) }, isExporting ? 'Exporting' : 'Export'),
+  );
 
 export function view(data) {
   const { name, records, recordsError, factsError, exportError, search, refreshFacts, set } = data;
@@ -48,11 +52,13 @@ export function view(data) {
   // Somebody with a role for only a part of the zone sees those records, and not the zone's settings.
   const seesPart = records && !records.mayReadAll;
   const failsAlike = recordsError && recordsError.code === factsError?.code;
-  return div({},
+  return div(
+    {},
     div({ class: 'headline' }, h1({}, name), buttons(data)),
     outcome(data),
     problem(exportError),
     seesPart ? p({ class: 'quiet' }, 'Your roles cover only a part of this zone.') : !failsAlike && zoneFacts(data),
     section({ 'aria-label': 'Records' }, recordList(data)),
-    confirmation(data, set, changed));
+    confirmation(data, set, changed),
+  );
 }
