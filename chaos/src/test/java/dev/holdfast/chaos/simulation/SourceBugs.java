@@ -81,6 +81,14 @@ final class SourceBugs {
             "fully applied",
             edit(MOVES, "before.doubtedAt() > offer.base()", "false")),
         ScriptedBugs.of(
+            "aNewNameIsPlannedAgainIfThePlanOfAnotherPlannerIsAbandonedBeforeTheOffer",
+            "fully applied",
+            edit(ZONE, "if (added.contains(owner.plain())) {", "if (owner == null) {")),
+        ScriptedBugs.of(
+            "aHeadIsNotFullyAppliedWhileItsNewNameWaitsForThePlanOfAnotherPlanner",
+            "fully applied",
+            edit(ZONE, "if (added.contains(owner.plain())) {", "if (owner == null) {")),
+        ScriptedBugs.of(
             "aPlanOfTheEarlierReleaseEndsTheLivenessOfTheHead",
             "no way back",
             edit(LIVENESS, "liveness.markDirtyWherePending(plan, true)", "{}")),

@@ -131,6 +131,39 @@ public class RareDeliveriesTest {
     assertThat(live("n1")).isEqualTo(address(2));
   }
 
+  /// The order of seed 62505085. The head lacks the new host when its plan is abandoned, so the
+  /// store sees no reason to put the head in doubt.
+  @Test
+  public void aNewNameIsPlannedAgainIfThePlanOfAnotherPlannerIsAbandonedBeforeTheOffer() {
+    begin(GIT, 1);
+    agents.addMachine(red, true);
+    commit("mail2", 2);
+    deliver(1);
+    long ofEarlierPlanner = store.state().lastGeneration();
+    agents.machines.removeLast();
+    Caller planner = pauseBeforeWrite(1);
+    operator.send(new Command.AbandonPlan(ofEarlierPlanner));
+    planner.resume();
+    agents.rest();
+    assertThat(live("mail2")).isEqualTo(address(2));
+  }
+
+  /// The store reads no plans while the delay of a retirement runs.
+  @Test
+  public void aHeadIsNotFullyAppliedWhileItsNewNameWaitsForThePlanOfAnotherPlanner() {
+    begin(GIT, 1);
+    red.commit(files -> files.remove(RED.name("o1")));
+    deliver(0);
+    agents.round();
+    agents.addMachine(red, true);
+    commit("mail2", 2);
+    deliver(1);
+    agents.machines.removeLast();
+    deliver(0);
+    agents.rest();
+    assertThat(live("mail2")).isEqualTo(address(2));
+  }
+
   @Test
   public void aHostStaysWhileARecordByHandPointsToIt() {
     begin(GIT, 1);

@@ -712,6 +712,8 @@ public final class FollowedHeads {
       zoneOf(owner)
           .ifPresent(zone ->
               zone.unsettle(owner, decision.action() instanceof ReconcileResult.Action.Defer));
+    } else if (decision.action() instanceof ReconcileResult.Action.Await) {
+      zoneOf(owner).ifPresent(zone -> zone.awaits(owner));
     }
   }
 

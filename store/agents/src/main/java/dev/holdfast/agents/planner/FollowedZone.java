@@ -211,7 +211,19 @@ public final class FollowedZone {
     unsettled.remove(owner);
   }
 
-  /// @param isDeferred whether the name was not compared, because the planner may not plan
+  /// Records that a name is left to a sealed plan.
+  ///
+  /// The store watches such a plan only at the names of the head. If the head lacks the name, the
+  /// plan could be abandoned unnoticed before the offer arrives, and the head would count as fully
+  /// applied without the name. So one offer adds the name, and only a comparison after that offer
+  /// settles it.
+  void awaits(DomainName owner) {
+    if (added.contains(owner.plain())) {
+      unsettle(owner, true);
+    }
+  }
+
+  /// @param isDeferred whether the name has to be compared when the zone is next judged
   void unsettle(DomainName owner, boolean isDeferred) {
     unsettled.add(owner);
     hasDeferred |= isDeferred;
