@@ -69,6 +69,7 @@ final class NewerFields {
           field("PreviewActionRequest.assumed_override", 10),
           field("PreviewedImport.assumed_override", 10),
           field("ProbeOptions.host_header", 10),
+          field("RequestHeader.fail_on_warnings", 10),
           field("DrainRequest.force", 7),
           field("ListBackendsRequest.zone", 7),
           field("PlannedEndpoint.definition", 7),
