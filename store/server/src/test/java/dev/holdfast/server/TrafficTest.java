@@ -11,9 +11,12 @@ import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.EnableAccessRequest;
+import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.ReadTrafficResponse;
+import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.ReferenceList;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.TrafficCount;
 import dev.holdfast.v1.TrafficServiceGrpc;
@@ -146,7 +149,8 @@ class TrafficTest {
         TestCluster.startThree(
             file -> certificates.protect(file).with("traffic.lists", !file.id().equals("n3")))) {
       new Planner(cluster.leader()).importZone(address("api.example.", "192.0.2.1"));
-      new Planner(cluster.leader(), "other.").importZone();
+      new Planner(cluster.leader(), "other.")
+          .importZone(Planner.endpoint("app.other.", Planner.set("", "CNAME", "api.example.")));
       grantRoles(cluster.leader());
       awaitDns(cluster);
       for (RunningNode node : cluster.all()) {
@@ -167,11 +171,30 @@ class TrafficTest {
       assertThat(all.getNodes(2).getState()).isEqualTo(TrafficState.TRAFFIC_STATE_SWITCHED_OFF);
       assertThat(List.of(all.getPartial(), all.getEstimated())).containsOnly(false);
       assertRolesApply(first);
+      assertRolesApplyToOneName(first);
 
       cluster.all().subList(1, 3).forEach(cluster::stop);
       ReadTrafficResponse rest = read(first, "tester", ALL);
       assertThat(counts(rest.getNamesList())).containsEntry("api.example.", 2L);
       assertThat(rest.getNodes(1).getProblem()).contains("n2", "did not answer");
+    }
+  }
+
+  private static void assertRolesApplyToOneName(RunningNode node) {
+    ReadTrafficRequest ofName = ALL.toBuilder().setName("api.example.").build();
+    assertThat(readAll(node, "part", ofName).getNameQueries()).isEqualTo(4);
+    Failures.of(Failure.NotPermitted.class, () -> read(node, "team", ofName));
+    try (RunningNode.Connection connection = node.connectAs("part")) {
+      GetRecordSetsRequest request =
+          GetRecordSetsRequest.newBuilder()
+              .addNames("api.example.")
+              .setWithReferences(true)
+              .build();
+      assertThat(
+              RecordSetServiceGrpc.newBlockingStub(connection.channel())
+                  .getRecordSets(request)
+                  .getReferences(0))
+          .isEqualTo(ReferenceList.newBuilder().setName("api.example.").setHidden(true).build());
     }
   }
 

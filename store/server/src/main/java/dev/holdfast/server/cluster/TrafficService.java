@@ -2,12 +2,15 @@ package dev.holdfast.server.cluster;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.contract.CallMetadata;
+import dev.holdfast.dns.lookup.LookupPath;
 import dev.holdfast.dns.traffic.TrafficLists;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -20,6 +23,7 @@ import dev.holdfast.server.translation.cluster.TrafficMessages;
 import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.ReadTrafficResponse;
 import dev.holdfast.v1.TrafficServiceGrpc;
+import dev.holdfast.zone.Zones;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
@@ -72,7 +76,9 @@ public final class TrafficService extends TrafficServiceGrpc.TrafficServiceImplB
         request.getLimit() == 0
             ? DEFAULT_LIMIT
             : Field.of("limit").number(request.getLimit(), 1, MAX_LIMIT);
-    Optional<TrafficLists.Filter> filter = filter(request.getZone());
+    boolean isOfName = !request.getName().isEmpty();
+    Optional<TrafficLists.Filter> filter =
+        isOfName ? Optional.of(nameFilter(request)) : filter(request.getZone());
     // Other calls must not wait for the members.
     SerialExecutor.pass();
     Map<String, Future<ReadTrafficResponse>> calls =
@@ -81,18 +87,47 @@ public final class TrafficService extends TrafficServiceGrpc.TrafficServiceImplB
     shares.put(
         self(),
         traffic
-            .map(lists -> TrafficMessages.of(self(), lists.summary(minutes, filter), MAX_LIMIT))
+            .map(lists -> lists.summary(minutes, filter))
+            .map(summary ->
+                isOfName
+                    ? TrafficMessages.ofName(self(), summary, MAX_LIMIT)
+                    : TrafficMessages.of(self(), summary, MAX_LIMIT))
             .orElseGet(() -> TrafficMessages.switchedOff(self())));
     calls.forEach((id, call) -> shares.put(id, result(id, call)));
     observer.onNext(
-        TrafficMessages.sum(shares.values(), limit)
-            .setPartial(filter.isPresent() && request.getZone().isEmpty())
-            .build());
+        isOfName
+            ? TrafficMessages.sumOfName(shares.values(), limit)
+            : TrafficMessages.sum(shares.values(), limit)
+                .setPartial(filter.isPresent() && request.getZone().isEmpty())
+                .build());
     observer.onCompleted();
   }
 
   private String self() {
     return replica.standing().node();
+  }
+
+  private TrafficLists.Filter nameFilter(ReadTrafficRequest request) {
+    if (!request.getZone().isEmpty()) {
+      throw Field.of("name").invalid("cannot be combined with zone");
+    }
+    DomainName owner = Names.endpoint(Field.of("name"), request.getName()).plain();
+    State state = replica.applied().state();
+    String caller = CallerInterceptor.name();
+    return new TrafficLists.Filter(
+        _ -> false,
+        asked ->
+            isAnsweredBy(owner, asked, state.zones())
+                && Permissions.mayRead(state, caller, new Area.Name(asked)));
+  }
+
+  private static boolean isAnsweredBy(DomainName owner, DomainName asked, Zones zones) {
+    DomainName top = owner.isWildcard() ? owner.parent().orElseThrow() : owner;
+    return asked.equals(owner)
+        || (asked.isBelow(top)
+            && LookupPath.of(zones, asked, RecordType.CNAME, RecordSet::flattened)
+                .filter(path -> path.visits().getFirst().owner().equals(owner))
+                .isPresent());
   }
 
   private Optional<TrafficLists.Filter> filter(String zone) {

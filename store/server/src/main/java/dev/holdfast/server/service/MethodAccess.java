@@ -197,7 +197,7 @@ final class MethodAccess {
         TrafficServiceGrpc.getReadTrafficMethod(),
         (ReadTrafficRequest request) ->
             request.getZone().isEmpty()
-                ? Stream.of(new Area.Nowhere())
+                ? names(request.getName().isEmpty() ? List.of() : List.of(request.getName()))
                 : zone("zone", request.getZone()));
     reads(
         ZoneServiceGrpc.getGetZoneMethod(),

@@ -131,6 +131,11 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
       }
     }
     view.ifPresent(answers -> response.setClientView(answers.message()));
+    if (request.getWithReferences()) {
+      ReferenceSearch search =
+          new ReferenceSearch(moment.state(), CallerInterceptor.name(), ScanLimit.ofThisCall());
+      names.forEach(name -> response.addReferences(search.to(name)));
+    }
     observer.onNext(receivable(response.build()));
     observer.onCompleted();
   }

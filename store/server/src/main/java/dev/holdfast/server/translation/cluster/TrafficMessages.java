@@ -44,6 +44,13 @@ public final class TrafficMessages {
         .build();
   }
 
+  /// @param summary lists only the names that count for the requested name
+  public static ReadTrafficResponse ofName(String node, TrafficSummary summary, int limit) {
+    return of(node, summary, limit).toBuilder()
+        .setNameQueries(summary.names().values().stream().mapToLong(Long::longValue).sum())
+        .build();
+  }
+
   private static <K> List<TrafficCount> top(
       Map<K, Long> counts, Function<K, String> text, double seconds, int limit) {
     return counts.entrySet().stream()
@@ -66,14 +73,18 @@ public final class TrafficMessages {
   /// The share of a node at which the call has failed with `status`.
   public static ReadTrafficResponse failed(String node, Status status) {
     return status.getCode() == Status.Code.UNIMPLEMENTED
-        ? missing(
-            node,
-            TrafficState.TRAFFIC_STATE_OLDER_RELEASE,
-            "it runs an older release. Upgrade that node.")
+        ? olderRelease(node)
         : missing(
             node,
             TrafficState.TRAFFIC_STATE_NO_ANSWER,
             "it did not answer (%s). Check it with 'holdfast status'.".formatted(status.getCode()));
+  }
+
+  private static ReadTrafficResponse olderRelease(String node) {
+    return missing(
+        node,
+        TrafficState.TRAFFIC_STATE_OLDER_RELEASE,
+        "it runs an older release. Upgrade that node.");
   }
 
   private static ReadTrafficResponse missing(String node, TrafficState state, String cause) {
@@ -96,6 +107,21 @@ public final class TrafficMessages {
         .addAllNames(sumByKey(all.getNamesList(), limit))
         .addAllClientNetworks(sumByKey(all.getClientNetworksList(), limit))
         .setEstimated(all.getEstimated());
+  }
+
+  /// A member of release 0.5.0 ignores the name and returns all its traffic, which must not count.
+  public static ReadTrafficResponse sumOfName(Collection<ReadTrafficResponse> shares, int limit) {
+    List<ReadTrafficResponse> ofName =
+        shares.stream()
+            .map(share ->
+                share.hasNameQueries()
+                        || share.getNodes(0).getState() != TrafficState.TRAFFIC_STATE_COUNTED
+                    ? share
+                    : olderRelease(share.getNodes(0).getNodeId()))
+            .toList();
+    return sum(ofName, limit)
+        .setNameQueries(ofName.stream().mapToLong(ReadTrafficResponse::getNameQueries).sum())
+        .build();
   }
 
   private static List<TrafficCount> sumByKey(List<TrafficCount> counts, int limit) {
