@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Each command changes only the record sets that it is meant for, and an undo restores all that it
@@ -213,6 +214,36 @@ final class EditJudge {
             .allMatch(family -> undone.apply(new Slot(owner, family)).isEmpty());
   }
 
+  /// Whether this desired state would leave some clients of a name without an address.
+  private boolean lacksAddress(DomainName owner, Function<Slot, Optional<Stated>> wanted) {
+    return Stream.of(RecordType.A, RecordType.AAAA, RecordType.CNAME)
+        .allMatch(type ->
+            wanted
+                .apply(new Slot(owner, type))
+                .map(it -> lacksAddress(owner, type, it, wanted))
+                .orElse(true));
+  }
+
+  private boolean lacksAddress(
+      DomainName owner, RecordType type, Stated stated, Function<Slot, Optional<Stated>> wanted) {
+    Predicate<String> isDeadEnd =
+        target ->
+            !type.isAddress()
+                && !target.equals(Catalogue.CDN)
+                && lacksAddress(DomainName.of(target), wanted);
+    return switch (stated) {
+      case Stated.Fixed fixed -> fixed.values().stream().anyMatch(isDeadEnd);
+      case Stated.Pooled record ->
+          record.values().stream().anyMatch(isDeadEnd)
+              || record.policy() == Stated.Policy.FAIL_CLOSED
+                  && record.members().stream()
+                      .allMatch(value -> world.isFoundDown(owner, record.probe(value)));
+      case Stated.Alias(String target, _) ->
+          !target.equals(Catalogue.CDN) && lacksAddress(DomainName.of(target), wanted);
+      case Stated.Kept _ -> false;
+    };
+  }
+
   /// Whether the earlier desired state of a name, or the wildcard that would answer for it, has a
   /// value that has been found dead.
   private boolean wouldRestoreDead(Act act, DomainName owner) {
@@ -343,11 +374,18 @@ final class EditJudge {
     }
     Function<Slot, Optional<Stated>> undone =
         it -> slots.contains(it) ? planned.get(it).replaced : it.in(act.before());
+    boolean wouldEmpty =
+        act.outcome() instanceof Outcome.Refused
+            && act.outcome().refusals().stream()
+                .allMatch(it ->
+                    it.rule().equals(NeverEmpty.RULE)
+                        && lacksAddress(it.endpoint().orElseThrow(), undone));
     for (Slot slot : slots) {
       if (!planned.get(slot).replaced.equals(slot.in(act.after()))
           && !world.exempts(
               Situation.UNDO_KEEPS_ADDRESS, wouldLoseAddresses(act, slot.owner(), undone))
-          && !world.exempts(Situation.UNDO_FROZEN, isFrozenNewName(slot))) {
+          && !world.exempts(Situation.UNDO_FROZEN, isFrozenNewName(slot))
+          && !world.exempts(Situation.ROLLBACK_WOULD_EMPTY, wouldEmpty)) {
         throw Property.CONTAINMENT.broken(
             "a rollback leaves a change of its plan",
             act.outcome(),

@@ -449,11 +449,11 @@ final class FailOverJudge {
       if (members.stream()
           .filter(this::isOffered)
           .anyMatch(value -> earlier.contains(value) || hasVerdict(value))) {
-        judgeBesideGoodValue(added);
+        judgeBesideGoodValue(act, added);
       }
     }
 
-    private void judgeBesideGoodValue(List<String> added) {
+    private void judgeBesideGoodValue(Act act, List<String> added) {
       if (added.stream().allMatch(this::isGood)) {
         if (!answer.stream().allMatch(this::isGood)) {
           world.count(Situation.KEPT_BY_WRITE);
@@ -462,9 +462,17 @@ final class FailOverJudge {
           world.count(Situation.NOT_YET_FOUND_DEAD);
         }
       } else if (!world.exempts(Situation.EXCUSED_BY_POLICY, isOfPolicy(added))
-          && !world.exempts(Situation.BAD_CNAME_ADDED, !type.isAddress())) {
+          && !world.exempts(
+              Situation.BAD_CNAME_ADDED,
+              added.stream().allMatch(value -> isGood(value) || isDrainedBy(act, value)))) {
         throw broken(Property.FAIL_OVER, "a write adds a dead or drained value");
       }
+    }
+
+    /// Whether a working target of a CNAME has got its drained addresses in this very command.
+    private boolean isDrainedBy(Act act, String value) {
+      return !isDead(value)
+          && world.drained(act.before(), name.owner(), probe(value)) == World.Drained.NO;
     }
 
     private boolean isUnchecked(String value) {

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.access.Grant;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.judge.ForwardOnly;
@@ -160,8 +161,9 @@ final class Judges {
     world.eventLog().log(request.caller(), () -> words(act));
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;
+    List<DomainName> plannedBefore = zonesOfGrantee(command);
     world.follow(command, act.outcome());
-    judgeVerdicts(act, part.filter(_ -> act.outcome() instanceof Outcome.BackendsReported));
+    judgeVerdicts(act, plannedBefore);
     retirements.judge(act);
     promises.forEach(promise -> promise.judge(before, request, step));
     undos.judge(act);
@@ -189,15 +191,29 @@ final class Judges {
     }
   }
 
-  private void judgeVerdicts(Act act, Optional<Reports.Part> accepted) {
+  /// The zones in which the principal may plan whose role this command grants or revokes.
+  private List<DomainName> zonesOfGrantee(Command command) {
+    return switch (command) {
+      case Command.GrantRole(Grant grant) -> world.zonesOf(grant.principal());
+      case Command.RevokeRole(Grant grant) -> world.zonesOf(grant.principal());
+      default -> List.of();
+    };
+  }
+
+  private void judgeVerdicts(Act act, List<DomainName> plannedBefore) {
+    Optional<Reports.Part> accepted =
+        part.filter(_ -> act.outcome() instanceof Outcome.BackendsReported);
     accepted.ifPresent(world.reports()::follow);
-    boolean changesRoles =
-        act.command() instanceof Command.GrantRole || act.command() instanceof Command.RevokeRole;
+    List<DomainName> planned = zonesOfGrantee(act.command());
+    List<DomainName> withOtherPlanners =
+        Catalogue.ZONES.stream()
+            .filter(zone -> planned.contains(zone) != plannedBefore.contains(zone))
+            .toList();
     verdicts.judge(
         store.state().verdicts(),
         new VerdictJudge.StepEvents(
             accepted,
-            changesRoles,
+            withOtherPlanners,
             view,
             act.command() instanceof Command.Refresh ? viewOfLeader : view,
             store.state().revision()));
@@ -214,7 +230,8 @@ final class Judges {
     limits.forEach(LimitJudge::restored);
     verdicts.judge(
         store.state().verdicts(),
-        new VerdictJudge.StepEvents(Optional.empty(), false, view, view, store.state().revision()));
+        new VerdictJudge.StepEvents(
+            Optional.empty(), List.of(), view, view, store.state().revision()));
   }
 
   private static boolean isEvent(Act act) {
@@ -351,6 +368,24 @@ final class Judges {
       limits.forEach(judge -> judge.judgeRest(view, known, owner -> waitsForPerson(owner, known)));
       puts.judgeRest(known, store.abnormal());
       truth.judgeDrift(view, known, drift());
+    }
+  }
+
+  /// Judges a state at rest in which an operator has lifted all that held these files.
+  void judgeArrival(PlanFiles files) {
+    for (View.Name name : view.names().values()) {
+      if (!files.differences(name).isEmpty()
+          && !world.exempts(
+              Situation.WAITS_FOR_CLOSED_TARGET,
+              new Slot(name.owner(), RecordType.CNAME)
+                  .in(files).stream()
+                      .flatMap(it -> it.values().stream())
+                      .anyMatch(target ->
+                          !target.equals(Catalogue.CDN)
+                              && ClosingJudge.endsAtClosedName(view, DomainName.of(target))))) {
+        throw Property.PROGRESS.broken(
+            "the newest files do not arrive", name, files.entries().get(name.owner()));
+      }
     }
   }
 

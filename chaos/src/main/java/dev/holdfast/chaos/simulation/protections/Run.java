@@ -203,12 +203,7 @@ final class Run implements Scenario.Play<Situation> {
       judges.holds().judgeArrival(judges.view(), operator.files());
     }
     deliverNewestFiles(true);
-    for (View.Name name : judges.view().names().values()) {
-      if (!operator.files().differences(name).isEmpty()) {
-        throw Property.PROGRESS.broken(
-            "the newest files do not arrive", name, operator.files().entries().get(name.owner()));
-      }
-    }
+    judges.judgeArrival(operator.files());
     world.count(Situation.ARRIVED);
   }
 }

@@ -57,7 +57,7 @@ public enum Situation implements Counted {
       "wrong health states that rest on the vote of a silent planner",
       "A vote lasts until a peer has reported for a minute without it."),
   BALLOT_TAKEN_OVER(
-      "votes that came or went with a change of roles",
+      "votes that came or went when a zone gained or lost a planner",
       "A zone shares the ballot that the same principals have at other names."),
   FORGOTTEN_IN_USE(
       "health states forgotten just after a name began to use them",
@@ -79,7 +79,8 @@ public enum Situation implements Counted {
       "dead or drained values that a write kept",
       "A guard or a later refresh decides about them, so they are judged at the next rest."),
   BAD_CNAME_ADDED(
-      "dead or drained CNAME targets that a write added", "They are judged at the next rest."),
+      "CNAME targets that a write added while it gave them drained addresses",
+      "The answer is selected from the records before the write, and the next refresh corrects it."),
   EXCUSED_BY_FREEZE("bad answers at frozen names", "An operator's own freeze stops failover too."),
   NOTHING_HEALTHY(
       "bad answers of records without a healthy value that is not drained",
@@ -215,6 +216,12 @@ public enum Situation implements Counted {
   ABORT_KEEPS_WORKING(
       "changes that the abort by a gate left",
       "The earlier backends are dead, and the rollout lists the name."),
+  ROLLBACK_WOULD_EMPTY(
+      "changes that stayed because never-empty refused the rollback of their plan",
+      "One name of the plan would have no address afterwards, and a rollback is atomic."),
+  WAITS_FOR_CLOSED_TARGET(
+      "edits of a CNAME that did not arrive because its new target has failed closed",
+      "The rule never-empty keeps the earlier target until the new one answers again."),
   UNDO_KEEPS_ADDRESS(
       "new names that an undo left because of a later TXT record",
       "That record alone would hide the wildcard, and leave the name without an address."),

@@ -10,6 +10,11 @@ import java.util.TreeSet;
 /// One record set as a person has stated it, in a plan file or in a put. Values are texts.
 sealed interface Stated {
 
+  /// All values that the record set states itself.
+  default Collection<String> values() {
+    return List.of();
+  }
+
   /// Values that depend on nothing.
   record Fixed(int ttl, SortedSet<String> values) implements Stated {
     static Fixed of(int ttl, Collection<String> values) {
@@ -71,7 +76,8 @@ sealed interface Stated {
     }
 
     /// The members and the record's default answer.
-    List<String> values() {
+    @Override
+    public List<String> values() {
       List<String> values = members();
       values.add(own);
       return values;

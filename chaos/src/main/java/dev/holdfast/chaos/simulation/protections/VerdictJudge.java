@@ -25,14 +25,20 @@ final class VerdictJudge {
   /// What has happened in a step.
   ///
   /// @param report the one that the store has accepted in this step
+  /// @param withOtherPlanners the zones in which a principal has gained or lost the right to plan
   /// @param view the names after this step
   /// @param viewOfSender the names from which the command was made
   record StepEvents(
       Optional<Reports.Part> report,
-      boolean changesRoles,
+      List<DomainName> withOtherPlanners,
       View view,
       View viewOfSender,
-      long revision) {}
+      long revision) {
+
+    boolean changesPlanners(DomainName zone) {
+      return withOtherPlanners.contains(zone);
+    }
+  }
 
   private final World world;
   private final Map<Reporter, Duration> spanAtInheritance = new HashMap<>();
@@ -44,7 +50,8 @@ final class VerdictJudge {
 
   void judge(Verdicts stored, StepEvents stepEvents) {
     Set<String> checks =
-        new LinkedHashSet<>(stepEvents.changesRoles ? stored.byCheck().keySet() : Set.of());
+        new LinkedHashSet<>(
+            stepEvents.withOtherPlanners.isEmpty() ? Set.of() : stored.byCheck().keySet());
     seen.byCheck().differences(stored.byCheck(), (check, _, _) -> checks.add(check));
     stepEvents.report.ifPresent(
         part -> part.removed().forEach(probe -> checks.add(Checks.key(probe))));
@@ -91,12 +98,12 @@ final class VerdictJudge {
     }
   }
 
-  /// The count from which a ballot goes on, which is that of its zone. After a change of roles, the
-  /// zone shares the ballot that its new set of callers has at other names. If it had no count, it
-  /// can take any ballot of these callers.
+  /// The count from which a ballot goes on, which is that of its zone. When its planners change,
+  /// the zone shares the ballot that its new set of callers has at other names. If it had no count,
+  /// it can take any ballot of these callers.
   private Optional<Ballots.Count> origin(
       DomainName zone, Probe probe, Optional<Ballot> ballot, StepEvents stepEvents) {
-    if (!stepEvents.changesRoles || ballot.isEmpty()) {
+    if (!stepEvents.changesPlanners(zone) || ballot.isEmpty()) {
       return world.ballots().count(zone, probe);
     }
     List<String> callers = ballot.get().callers();
@@ -167,7 +174,7 @@ final class VerdictJudge {
       BackendResult verdict = after.verdict();
       votes.putAll(after.votes());
       votes.forEach(this::judgeVote);
-      if (stepEvents.changesRoles
+      if (stepEvents.changesPlanners(zone)
           && !before
               .map(Ballots.Count::votes)
               .equals(world.ballots().count(zone, probe).map(Ballots.Count::votes))) {
@@ -202,7 +209,7 @@ final class VerdictJudge {
 
     private void judgeEnd(Ballots.Count last) {
       boolean isNeeded =
-          stepEvents.changesRoles
+          stepEvents.changesPlanners(zone)
               ? last.votes().keySet().stream().anyMatch(it -> world.mayPlan(it.caller(), zone))
               : world.reports().has(probe)
                   || isUsed(stepEvents.view)

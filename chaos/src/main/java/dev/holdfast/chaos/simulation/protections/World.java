@@ -237,6 +237,10 @@ final class World extends RunContext<Situation> {
     return hasRole(caller, Scope.STORE) || hasRole(caller, new Scope.OneZone(zone));
   }
 
+  List<DomainName> zonesOf(Principal planner) {
+    return Catalogue.ZONES.stream().filter(zone -> mayPlan(planner.name(), zone)).toList();
+  }
+
   /// The operator grants this permission at an apex, or at names that have none below them.
   boolean mayFailClosed(DomainName owner) {
     return hasOverride(Guards.FAIL_CLOSED, owner)

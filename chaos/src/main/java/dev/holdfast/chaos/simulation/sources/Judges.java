@@ -224,6 +224,7 @@ final class Judges {
 
   private void judgeRecords(State before, Command command, List<DomainName> changed) {
     for (DomainName owner : changed) {
+      ledger.manuallyChanged().remove(owner);
       if (command instanceof Command.EnactPlan enact) {
         RecordSets contents = store.state().zones().contents(owner);
         branches.ifPresentOrElse(

@@ -18,7 +18,7 @@ import java.util.Set;
 /// @param known all versions that have been the head
 /// @param accepted the versions that an operator has accepted since the head last changed
 /// @param written for each name, the files whose plan has changed it last
-/// @param manuallyChanged the names that a person has written
+/// @param manuallyChanged the names whose records a person has changed last
 /// @param liveWithout for how long a head that lacks the name has been fully applied
 /// @param createdBelowWildcard when a plan created each name that is unchanged since, if a wildcard
 ///   had answered for that name

@@ -68,7 +68,7 @@ public enum Situation implements Counted {
       "names that differed from files which are not the head", "The drift lists their zone."),
   APPLIED_BESIDE_PUT(
       "manually changed names that differed from a fully applied head",
-      "A person has put records there."),
+      "A person has put records there, and no plan has changed the name since."),
   HIDDEN_BY_NEW_NAME(
       "names that lost their address because a new name hid their wildcard",
       "A slice, a stage or another plan separates two new names of one subtree."),

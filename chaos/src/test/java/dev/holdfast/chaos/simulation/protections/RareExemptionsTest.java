@@ -64,6 +64,8 @@ public class RareExemptionsTest {
           entry(Situation.RETURN_TO_DEAD, RareExemptionsTest::returnToDead),
           entry(Situation.RETURN_OF_RETIRED, RareExemptionsTest::returnOfRetired),
           entry(Situation.LOSS_UNCOUNTED, RareExemptionsTest::lossUncounted),
+          entry(Situation.ROLLBACK_WOULD_EMPTY, RareExemptionsTest::rollbackWouldEmpty),
+          entry(Situation.WAITS_FOR_CLOSED_TARGET, RareExemptionsTest::waitsForClosedTarget),
           entry(Situation.UNDO_FROZEN, RareExemptionsTest::undoFrozen),
           entry(Situation.UNDO_KEEPS_ADDRESS, RareExemptionsTest::undoKeepsAddress),
           entry(Situation.ABORT_KEEPS_WORKING, RareExemptionsTest::abortKeepsWorking),
@@ -276,6 +278,33 @@ public class RareExemptionsTest {
     commit("n1", fixed(3));
     freeze("n1");
     run.rollBackLastPlan();
+  }
+
+  /// The plan gives `n1` its first address after a time with only a text, and also edits `n2`.
+  private void rollbackWouldEmpty() {
+    failClosed("n1");
+    run.write("n1", Map.of(RecordType.TXT, TEXT));
+    run.agents.rest();
+    commit("n1 n2", fixed(3));
+    run.rollBackLastPlan();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  private void waitsForClosedTarget() {
+    run.writeCname("www", "n1");
+    failClosed("n2");
+    run.writeCname("www", "n2");
+    run.agents.rest();
+    run.judges.judgeArrival(run.files());
+    run.world.dead().clear();
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  private void failClosed(String label) {
+    run.operator.allowFailingClosed(List.of(SHOP));
+    commit(label, pooled(Stated.Policy.FAIL_CLOSED, OWN, List.of(site(2, 2))));
+    kill(site(2, 2));
   }
 
   private void undoKeepsAddress() {

@@ -75,6 +75,10 @@ final class Script {
     write(label, Map.of(RecordType.A, alias, RecordType.AAAA, alias));
   }
 
+  void writeCname(String label, String target) {
+    write(label, Map.of(RecordType.CNAME, Stated.Fixed.of(60, List.of(name(target).toString()))));
+  }
+
   void remove(String labels) {
     names(labels).forEach(entries::remove);
     agents.publish(files());
