@@ -1,18 +1,14 @@
 package dev.holdfast.dns.view;
 
-import dev.holdfast.dns.lookup.LookupPath;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Alias;
-import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -29,6 +25,14 @@ import java.util.stream.Stream;
 record HiddenRecords(
     NavigableSet<DomainName> apexes, Optional<DomainName> catalog, ParentRecords parentRecords) {
   private static final RecordType PTR = new RecordType(12);
+
+  /// What clients get of one name.
+  ///
+  /// @param dependencies the other names that decide which addresses of its ALIAS are hidden
+  /// @param lacksDefaultAddress whether the default rule of its ALIAS has hidden addresses
+  record Visible(RecordSets records, Set<DomainName> dependencies, boolean lacksDefaultAddress) {
+    static final Visible NOTHING = new Visible(RecordSets.NONE, Set.of(), false);
+  }
 
   /// Whether a hidden apex lies on the way from `name` up to `top`.
   boolean covers(DomainName name, DomainName top) {
@@ -88,10 +92,10 @@ record HiddenRecords(
   }
 
   /// The records of `live` that clients may get, at `name` in the visible `zone`.
-  RecordSets visible(Zones store, Zone zone, DomainName name, Live live) {
+  Visible visible(Zones store, Zone zone, DomainName name, Live live) {
     RecordSets contents = live.contents();
     if (hidesAll(name, zone.name()) || (isCatalog(zone.name()) && listsHiddenZone(contents))) {
-      return RecordSets.NONE;
+      return Visible.NOTHING;
     }
     if (apexes.contains(name)) {
       contents = contents.without(RecordType.NS).without(RecordType.DS);
@@ -99,18 +103,25 @@ record HiddenRecords(
     if (isGlue(zone, name)) {
       contents = contents.without(RecordType.A).without(RecordType.AAAA);
     }
-    for (RecordType copied : copiedTypes(store, live)) {
-      contents = contents.without(copied);
+    Set<DomainName> dependencies = new HashSet<>();
+    boolean lacksDefaultAddress = false;
+    for (Alias alias : live.definition().aliases()) {
+      Optional<RecordSet> copy = contents.find(alias.type());
+      if (copy.isPresent()) {
+        AliasOrigins origins = new AliasOrigins(store, alias, it -> isInHiddenZone(store, it));
+        Optional<RecordSet> part = origins.visiblePart(copy.get());
+        dependencies.addAll(origins.dependencies());
+        lacksDefaultAddress |= part.filter(it -> it.rdata().equals(copy.get().rdata())).isEmpty();
+        if (!part.equals(copy)) {
+          contents = part.isPresent() ? contents.with(part.get()) : contents.without(alias.type());
+        }
+      }
     }
-    return contents;
+    return new Visible(contents, dependencies, lacksDefaultAddress);
   }
 
-  /// The types of the addresses that an ALIAS of `live` has copied from a hidden zone.
-  List<RecordType> copiedTypes(Zones store, Live live) {
-    return live.definition().aliases().stream()
-        .filter(alias -> live.contents().has(alias.type()) && leadsToHiddenZone(store, alias))
-        .map(Alias::type)
-        .toList();
+  private boolean isInHiddenZone(Zones store, DomainName name) {
+    return covers(name, store.enclosing(name).map(Zone::name).orElse(DomainName.ROOT));
   }
 
   private boolean listsHiddenZone(RecordSets member) {
@@ -118,33 +129,5 @@ record HiddenRecords(
         .find(PTR)
         .filter(set -> apexes.contains(DomainName.fromWire(set.rdata().getFirst().toBytes())))
         .isPresent();
-  }
-
-  /// Follows CNAMEs, wildcards and further ALIAS records, as the store does to find the addresses.
-  /// It also follows DNAMEs, as the resolver of a planner does.
-  private boolean leadsToHiddenZone(Zones store, Alias alias) {
-    Set<DomainName> targets = Set.of(alias.target());
-    for (int hop = 0; hop < Aliases.MAX_CHAIN && !targets.isEmpty(); hop++) {
-      Set<DomainName> further = new HashSet<>();
-      for (DomainName target : targets) {
-        if (covers(target, store.enclosing(target).map(Zone::name).orElse(DomainName.ROOT))) {
-          return true;
-        }
-        AliasResolver.answering(store, target)
-            .ifPresentOrElse(
-                found -> {
-                  further.addAll(found.contents().aliasTargets());
-                  found.definition().alias(alias.type()).map(Alias::target).ifPresent(further::add);
-                },
-                () -> redirected(store, target).ifPresent(further::add));
-      }
-      targets = further;
-    }
-    return false;
-  }
-
-  private static Optional<DomainName> redirected(Zones store, DomainName name) {
-    return LookupPath.of(store, name, RecordType.A, RecordSet::flattened)
-        .flatMap(path -> path.visits().getFirst().target());
   }
 }

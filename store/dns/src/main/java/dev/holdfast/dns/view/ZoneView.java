@@ -2,6 +2,7 @@ package dev.holdfast.dns.view;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.dns.lookup.SignedZones;
+import dev.holdfast.dns.view.HiddenRecords.Visible;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.protocol.delta.ZoneChange;
@@ -50,8 +51,14 @@ public final class ZoneView {
   /// For each zone, the visible rest of the endpoints that have hidden records.
   private final Map<DomainName, SortedMap<DomainName, Endpoint>> reduced = new HashMap<>();
 
-  /// The apex of each name whose ALIAS has hidden addresses.
+  /// The apex of each name whose ALIAS can lead into a hidden zone.
   private final SortedMap<DomainName, DomainName> aliases = new TreeMap<>();
+
+  /// For each name on the way of one of the [#aliases], those that pass it or once did.
+  private final Map<DomainName, Set<DomainName>> aliasesVia = new HashMap<>();
+
+  /// The apex of each name whose ALIAS has hidden addresses in its default rule.
+  private final SortedMap<DomainName, DomainName> incompleteAliases = new TreeMap<>();
 
   /// The apex of each name that shows a private address at or below a hidden apex.
   private final SortedMap<DomainName, DomainName> exposed = new TreeMap<>();
@@ -102,10 +109,11 @@ public final class ZoneView {
             || hiddenSinceStart.contains(name));
   }
 
-  /// Brings the view up to date, and returns the names that lack the addresses of their ALIAS.
+  /// Brings the view up to date, and returns the names that lack addresses in the default rule of
+  /// their ALIAS. A hidden variant is no mistake: it is how an internal rule should work.
   public synchronized List<DomainName> hiddenAliases() {
     var _ = zones().get();
-    return List.copyOf(aliases.keySet());
+    return List.copyOf(incompleteAliases.keySet());
   }
 
   /// Brings the view up to date, and returns the names at or below a hidden apex at which a parent
@@ -141,18 +149,30 @@ public final class ZoneView {
         follow(next, change);
       }
     }
-    if (delta.touchesAliases() || delta.touchesApexes()) {
-      // An ALIAS does not change if a CNAME behind it moves to a public name with the same
-      // addresses.
-      Map.copyOf(aliases)
-          .forEach((name, apex) -> {
-            if (followName(next, next.find(apex).orElseThrow(), name)) {
-              changed.add(apex);
-            }
-          });
+    for (DomainName name : aliasesBehind(delta)) {
+      DomainName apex = aliases.get(name);
+      if (apex != null && followName(next, next.find(apex).orElseThrow(), name)) {
+        changed.add(apex);
+      }
     }
     version = new Version(next, rule, visible(next, changed));
     return version.visible();
+  }
+
+  /// The aliases that must be judged again although they were not written. For example, an ALIAS
+  /// does not change if a CNAME behind it moves to a public name with the same addresses.
+  private Set<DomainName> aliasesBehind(ZonesDelta delta) {
+    if (aliases.isEmpty() || delta.touchesAliases() || delta.touchesApexes()) {
+      aliasesVia.clear();
+      return Set.copyOf(aliases.keySet());
+    }
+    Set<DomainName> found = new HashSet<>();
+    for (ZoneChange change : delta.changes()) {
+      if (change instanceof NamesWritten written) {
+        written.forEach((name, _, _) -> found.addAll(aliasesVia.getOrDefault(name, Set.of())));
+      }
+    }
+    return found;
   }
 
   /// Forgets all zones, so that each is derived anew.
@@ -160,6 +180,7 @@ public final class ZoneView {
     hidden = new HiddenRecords(hidden.apexes(), hidden.catalog(), rule);
     reduced.clear();
     aliases.clear();
+    incompleteAliases.clear();
     exposed.clear();
     version = new Version(Zones.NONE, rule, Zones.NONE);
   }
@@ -169,6 +190,7 @@ public final class ZoneView {
       case ZoneDeleted it -> {
         reduced.remove(it.apex());
         aliases.values().removeIf(it.apex()::equals);
+        incompleteAliases.values().removeIf(it.apex()::equals);
         exposed.values().removeIf(it.apex()::equals);
       }
       case ZoneCreated(Zone zone) ->
@@ -195,18 +217,19 @@ public final class ZoneView {
   private boolean followName(Zones next, Zone zone, DomainName name) {
     DomainName apex = zone.name();
     Optional<Live> live = zone.endpoint(name).map(Endpoint::live);
-    RecordSets visible =
-        live.map(it -> hidden.visible(next, zone, name, it)).orElse(RecordSets.NONE);
-    boolean isReduced = visible.size() < zone.contents(name).size();
-    boolean isAlias =
-        isReduced
-            && !hidden.hidesAll(name, apex)
-            && !hidden.copiedTypes(next, live.orElseThrow()).isEmpty();
+    Visible found = live.map(it -> hidden.visible(next, zone, name, it)).orElse(Visible.NOTHING);
+    RecordSets visible = found.records();
+    boolean isReduced = !visible.equals(zone.contents(name));
+    boolean isAlias = !found.dependencies().isEmpty();
     hidden.glueOf(zone, name).forEach(hiddenSinceStart::add);
-    if (isAlias) {
+    if (isAlias && isReduced) {
       hiddenSinceStart.add(name);
     }
+    for (DomainName via : found.dependencies()) {
+      aliasesVia.computeIfAbsent(via, _ -> new HashSet<>()).add(name);
+    }
     note(aliases, name, apex, isAlias);
+    note(incompleteAliases, name, apex, found.lacksDefaultAddress());
     note(
         exposed,
         name,

@@ -25,6 +25,7 @@ import dev.holdfast.protocol.delta.ZonesDelta;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.wanted.Alias;
@@ -136,6 +137,11 @@ class PrivateZonesTest {
 
   /// Adds an ALIAS that has copied the address 10.0.0.1.
   private static Zone withAlias(Zone zone, String label, String target) {
+    RecordSet copy = RecordSet.of(RecordType.A, 60, RdataText.parse(RecordType.A, "10.0.0.1"));
+    return withAlias(zone, label, target, RecordSets.of(copy));
+  }
+
+  private static Zone withAlias(Zone zone, String label, String target, RecordSets copy) {
     DomainName name = DomainName.of(label + ".example.");
     Definition alias =
         new Definition(List.of(), List.of(new Alias(RecordType.A, 60, DomainName.of(target))));
@@ -143,8 +149,7 @@ class PrivateZonesTest {
         name,
         new Live(
             2,
-            zone.contents(name)
-                .with(RecordSet.of(RecordType.A, 60, RdataText.parse(RecordType.A, "10.0.0.1"))),
+            zone.contents(name).with(copy.asList().getFirst()),
             new Change("test", "", Instant.EPOCH, 2),
             new Basis(alias, 0, List.of())));
   }
@@ -251,6 +256,37 @@ class PrivateZonesTest {
 
     assertThat(addresses(outside, "flat.example.")).containsExactly("10.0.0.1");
     assertThat(views.all().getFirst().hiddenAliases()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAliasOfANameWithAnInternalRuleKeepsItsPublicAddress(boolean isSigned) throws IOException {
+    Signing signing = SigningServer.signing(Algorithm.ED25519, 1, false);
+    UnaryOperator<Zone> sign = zone -> isSigned ? SigningServer.signed(zone, signing) : zone;
+    Zone parent =
+        TestZones.enact(
+            zone("example.", PUBLIC),
+            "link.example.",
+            Varied.set(RecordType.CNAME, "www.example.", "10.0.0.0/8 -> db.corp.example."));
+    RecordSets copy = Varied.set(RecordType.A, "192.0.2.1", "10.0.0.0/8 -> 10.0.0.1");
+    RecordSets plain = Varied.set(RecordType.A, "192.0.2.1");
+    publish(sign.apply(withAlias(parent, "flat", "link.example.", copy)));
+    Zones without =
+        Zones.NONE.with(child).with(sign.apply(TestZones.enact(parent, "flat.example.", plain)));
+
+    try (DnsServer other = start(ZoneViews.single(() -> without), List.of())) {
+      for (Message query : queries()) {
+        inside.overUdp(query);
+        inside.overUdp(query);
+        InetSocketAddress address = other.addresses().getFirst();
+        assertThat(outside.overTcp(query))
+            .hasToString(DnsClient.overTcp(address, query).toString());
+        assertThat(outside.overUdp(query))
+            .hasToString(DnsClient.overUdp(address, query).toString());
+      }
+    }
+    assertThat(addresses(inside, "flat.example.")).containsExactly("10.0.0.1");
+    assertThat(addresses(outside, "flat.example.")).containsExactly("192.0.2.1");
   }
 
   @Test
