@@ -256,6 +256,33 @@ class SourceSubmitIT {
   }
 
   @Test
+  void aCommitThatWasFetchedByItsIdDoesNotPassAsMainAndDoesNotLockMainOut() throws Exception {
+    PlanRepository origin = dns;
+    dns.git("checkout", "-qb", "request");
+    String request = commit(hosts(2, "www old"));
+    String id = dns.git("rev-parse", "HEAD");
+    dns = PlanRepository.init(directory.resolve("job"));
+    dns.git("remote", "add", "origin", "file://" + origin.root());
+    dns.git("fetch", "-q", "--no-tags", "--depth=1", "origin", id);
+    dns.git("checkout", "-q", "--force", id);
+
+    Cli refused = submit("--branch", "main", "--enact");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err())
+        .contains(
+            "cannot show that commit %s is on it".formatted(request),
+            "'git fetch origin refs/heads/main:refs/remotes/origin/main'");
+    submit("--enact").succeeded();
+    assertThat(live("www")).contains("192.0.2.2");
+
+    dns = origin;
+    dns.git("checkout", "-q", "main");
+    commit(hosts(3, "www old"));
+    submit("--branch", "main", "--enact").succeeded();
+    assertThat(live("www")).contains("192.0.2.3");
+  }
+
+  @Test
   void filesInAnUnreadableRepositoryPassOnlyInASourceWithoutCommits() throws Exception {
     Files.writeString(dns.root().resolve(".git/HEAD"), "nonsense");
     String added = "new." + zone;

@@ -134,7 +134,8 @@ final class CheckoutThread implements AutoCloseable {
   }
 
   boolean isOnBranch(String own, String branch) {
-    return ask(onBranch, List.of(own, branch), it -> watching(it, branch).isOnBranch(own, branch));
+    return ask(
+        onBranch, List.of(own, branch), it -> watching(it, branch).isOnFollowedBranch(own, branch));
   }
 
   Optional<Commit> fetched(String branch) {

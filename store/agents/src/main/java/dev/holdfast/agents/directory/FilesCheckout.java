@@ -123,6 +123,11 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
   }
 
   @Override
+  public Optional<String> remoteToFetch(String branch) {
+    return finder.repository().remoteToFetch(branch);
+  }
+
+  @Override
   public Optional<Commit> fetched(String branch) {
     return finder.repository().fetched(branch);
   }

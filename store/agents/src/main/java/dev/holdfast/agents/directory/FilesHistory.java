@@ -45,13 +45,20 @@ public interface FilesHistory {
   }
 
   /// Whether the clone shows that a commit is on a branch, by the rules of
-  /// [dev.holdfast.agents.git.GitRepository#isOnBranch]. A fetch or a push can change the answer
-  /// although no plan file changes, so a planner asks in each of its steps.
+  /// [dev.holdfast.agents.git.GitRepository#isOnBranch] for a job, and of
+  /// [dev.holdfast.agents.git.GitRepository#isOnFollowedBranch] for a planner. A fetch or a push
+  /// can change the answer although no plan file changes, so a planner asks in each of its steps.
   ///
   /// @throws dev.holdfast.agents.git.UnreadableRepositoryException if the repository gives no
   ///   answer
   default boolean isOnBranch(Commit own, String branch) {
     return false;
+  }
+
+  /// The remote from which a job has to fetch a branch before [#isOnBranch] can find a commit on
+  /// it; empty if the clone has the branch.
+  default Optional<String> remoteToFetch(String branch) {
+    return Optional.empty();
   }
 
   /// The commit of the branch's remote ref, if the clone has not moved to it.

@@ -183,20 +183,53 @@ public final class GitRepository implements AutoCloseable {
     return read(_ -> new Tips(references.localTip(branch), references.remoteTip(branch)));
   }
 
-  /// Whether the clone shows that a commit is on a branch.
+  /// Whether the clone of a job shows that a commit is on a branch.
   ///
   /// If the clone has remote refs, only they count, so a commit that was not pushed is on no
-  /// branch. Otherwise the local branch counts. git-sync and similar programs fetch one commit
-  /// without a ref, and check it out detached. That commit is taken to be on the branch, because
-  /// the program was told which branch to fetch.
+  /// branch. Otherwise the local branch counts, and with a detached `HEAD` also the branch as
+  /// `FETCH_HEAD` has it. A commit that was fetched by its id or by a tag may be that of any pull
+  /// request. Only in a linked worktree, as git-sync makes it, is it taken to be on the branch,
+  /// because that program was told which branch to fetch.
   public boolean isOnBranch(String commit, String branch) {
     Tips tips = tips(branch);
-    if (tips.remote().isPresent() || read(_ -> references.hasRemoteRefs())) {
+    if (hasRemoteRefs(tips)) {
+      return contains(tips.remote(), commit);
+    }
+    return contains(tips.local(), commit)
+        || (checkedOutBranch().isEmpty()
+            && (references.isLinkedWorktree()
+                || contains(read(_ -> references.fetchedTip(branch)).filter(this::has), commit)));
+  }
+
+  /// Whether the clone of a planner counts as having a commit of the branch. Unlike that of a job,
+  /// it may have any detached commit if no ref says otherwise, because the program that updates it
+  /// was set up to follow that branch.
+  public boolean isOnFollowedBranch(String commit, String branch) {
+    Tips tips = tips(branch);
+    if (hasRemoteRefs(tips)) {
       return contains(tips.remote(), commit);
     }
     boolean isFetchedWithoutRef =
         checkedOutBranch().isEmpty() && (tips.local().isEmpty() || references.isLinkedWorktree());
     return isFetchedWithoutRef || contains(tips.local(), commit);
+  }
+
+  private boolean hasRemoteRefs(Tips tips) {
+    return tips.remote().isPresent() || read(_ -> references.hasRemoteRefs());
+  }
+
+  /// The remote from which to fetch a branch, if `HEAD` is detached and the clone has no ref of
+  /// that branch at all. In a clone without remotes, it is the word `URL`.
+  public Optional<String> remoteToFetch(String branch) {
+    Tips tips = tips(branch);
+    if (tips.remote().isPresent() || tips.local().isPresent() || !checkedOutBranch().isEmpty()) {
+      return Optional.empty();
+    }
+    Set<String> remotes = read(_ -> repository.getRemoteNames());
+    return Optional.of(
+        remotes.contains(Constants.DEFAULT_REMOTE_NAME)
+            ? Constants.DEFAULT_REMOTE_NAME
+            : remotes.stream().sorted().findFirst().orElse("URL"));
   }
 
   private boolean contains(Optional<String> tip, String commit) {

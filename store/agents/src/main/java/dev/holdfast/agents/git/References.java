@@ -3,6 +3,7 @@ package dev.holdfast.agents.git;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,6 +105,23 @@ final class References {
       }
     }
     return Optional.empty();
+  }
+
+  /// The commit that the last fetch got for a branch. Git writes a line into `FETCH_HEAD` for each
+  /// thing that it fetches: the id, a flag and a description, separated by tabs. It never
+  /// translates the description, and reads it itself for the message of a merge.
+  Optional<String> fetchedTip(String branch) throws IOException {
+    Path file = repository.getDirectory().toPath().resolve(Constants.FETCH_HEAD);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    String description = "branch '%s' of ".formatted(branch);
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+        .lines()
+        .map(line -> line.split("\t", 3))
+        .filter(it -> it.length == 3 && ObjectId.isId(it[0]) && it[2].startsWith(description))
+        .map(it -> it[0])
+        .findFirst();
   }
 
   boolean hasRemoteRefs() throws IOException {

@@ -120,13 +120,24 @@ public record CloneBranches(FilesHistory history, String required, Optional<Bran
                       ", and the files are in no commit. Commit and push them, or remove the option"));
     }
     String commit = labelled.commit().get().shortId();
+    if (labelled.branch().equals(required)) {
+      return Optional.of(
+          "%s, and the files differ from commit %s. Commit and push the edit, or discard it with 'git restore'"
+              .formatted(rule, commit));
+    }
+    Optional<String> remote = history.remoteToFetch(required);
+    if (remote.isPresent()) {
+      return Optional.of(
+          "%s, and this clone lacks the branch, so it cannot show that commit %s is on it. "
+                  .formatted(rule, commit)
+              + Advice.command(
+                  "Run 'git fetch %s %s' first",
+                  remote.get(), "refs/heads/%1$s:refs/remotes/origin/%1$s".formatted(required)));
+    }
     return Optional.of(
-        labelled.branch().equals(required)
-            ? "%s, and the files differ from commit %s. Commit and push the edit, or discard it with 'git restore'"
-                .formatted(rule, commit)
-            : "%s, and commit %s is not on it. ".formatted(rule, commit)
-                + Advice.command(
-                    "Merge and push the commit, or move the clone back with 'git checkout -B %s %s'",
-                    required, "origin/" + required));
+        "%s, and commit %s is not on it. ".formatted(rule, commit)
+            + Advice.command(
+                "Merge and push the commit, or move the clone back with 'git checkout -B %s %s'",
+                required, "origin/" + required));
   }
 }

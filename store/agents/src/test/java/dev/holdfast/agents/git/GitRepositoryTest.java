@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.file.FileRepository;
 import org.eclipse.jgit.internal.storage.reftable.ReftableWriter;
 import org.eclipse.jgit.lib.ObjectId;
@@ -122,10 +123,102 @@ class GitRepositoryTest {
     }
   }
 
+  /// For the clones about which jobs and planners agree.
   private static boolean isOnMain(TestClone clone) throws IOException {
     try (GitRepository repository = open(clone)) {
-      return repository.isOnBranch(repository.head().orElseThrow(), "main");
+      String head = repository.head().orElseThrow();
+      boolean forJob = repository.isOnBranch(head, "main");
+      assertThat(repository.isOnFollowedBranch(head, "main")).isEqualTo(forJob);
+      return forJob;
     }
+  }
+
+  /// Fetches as CI systems do, into an empty repository, and checks a commit out detached.
+  private TestClone job(String checkedOut, String... fetch) throws IOException {
+    TestClone job = TestClone.init(Files.createTempDirectory(temporary, "job"));
+    job.git("remote", "add", "origin", "file://" + origin.root());
+    job.git(
+        Stream.concat(Stream.of("fetch", "--no-tags", "--depth=1"), Stream.of(fetch))
+            .toArray(String[]::new));
+    job.git("checkout", "--force", "--detach", checkedOut);
+    return job;
+  }
+
+  private static void assertNeedsFetch(TestClone job) throws IOException {
+    try (GitRepository repository = open(job)) {
+      String head = repository.head().orElseThrow();
+      assertThat(repository.isOnBranch(head, "main")).isFalse();
+      assertThat(repository.remoteToFetch("main")).contains("origin");
+      assertThat(repository.isOnFollowedBranch(head, "main")).isTrue();
+    }
+  }
+
+  /// Returns the commit of a pull request. Its branch has a name that begins like `main`.
+  private String pullRequest() throws IOException {
+    origin.git("checkout", "-b", "maintenance");
+    String request = origin.commit("request");
+    origin.git("update-ref", "refs/pull/1/merge", request);
+    origin.git("checkout", "main");
+    return request;
+  }
+
+  @Test
+  void aJobKnowsItsBranchIfGitHubOrGitLabHasFetchedItsRef() throws IOException {
+    String one = origin.commit("one");
+    String request = pullRequest();
+
+    TestClone push = job(one, "origin", "+" + one + ":refs/remotes/origin/main");
+    assertThat(isOnMain(push)).isTrue();
+    push.git("checkout", "--force", "-B", "main", "refs/remotes/origin/main");
+    assertThat(isOnMain(push)).isTrue();
+    assertThat(isOnMain(job(request, "origin", "+" + request + ":refs/remotes/pull/1/merge")))
+        .isFalse();
+    assertThat(
+            isOnMain(
+                job(
+                    one,
+                    "origin",
+                    "+" + one + ":refs/pipelines/1",
+                    "+refs/heads/main:refs/remotes/origin/main")))
+        .isTrue();
+  }
+
+  @Test
+  void aCommitThatAJobHasFetchedAloneIsOnABranchOnlyAfterAFetchOfThatBranch() throws IOException {
+    origin.commit("one");
+    String merged = origin.commit("two");
+    String request = pullRequest();
+    origin.commit("three");
+    origin.commit("four");
+    for (String commit : List.of(merged, request)) {
+      // GitHub fetches an id or a tag in the first two ways, and GitLab a merge request in the
+      // last.
+      for (String ref : List.of("", ":refs/tags/v1", ":refs/pipelines/1")) {
+        TestClone job = job(commit, "origin", commit + ref);
+        assertNeedsFetch(job);
+
+        job.git("fetch", "origin", "refs/heads/main:refs/remotes/origin/main");
+        assertThat(isOnMain(job)).isEqualTo(commit.equals(merged));
+      }
+    }
+  }
+
+  @Test
+  void fetchHeadCountsOnlyIfItNamesTheBranchForTheCommit() throws IOException {
+    origin.commit("one");
+    String request = pullRequest();
+    String url = "file://" + origin.root();
+    assertThat(isOnMain(job("FETCH_HEAD", url, "main"))).isTrue();
+    assertNeedsFetch(job("FETCH_HEAD", url, "maintenance"));
+    assertNeedsFetch(job("FETCH_HEAD", url, "refs/pull/1/merge"));
+
+    TestClone both = job(request, url, "maintenance", "main");
+    assertNeedsFetch(both);
+    both.git("checkout", "--detach", origin.git("rev-parse", "main"));
+    assertThat(isOnMain(both)).isTrue();
+
+    origin.git("tag", "main", request);
+    assertNeedsFetch(job("FETCH_HEAD", url, "refs/tags/main"));
   }
 
   @Test
@@ -166,6 +259,8 @@ class GitRepositoryTest {
     TestClone sync = TestClone.init(temporary.resolve("sync"));
     sync.git("fetch", "--depth=1", "file://" + origin.root(), "main");
     sync.git("worktree", "add", "--detach", "current", "FETCH_HEAD");
+    assertThat(isOnMain(new TestClone(sync.root().resolve("current")))).isTrue();
+    sync.git("fetch", "--depth=1", "file://" + origin.root(), origin.git("rev-parse", "main"));
     assertThat(isOnMain(new TestClone(sync.root().resolve("current")))).isTrue();
   }
 
