@@ -71,6 +71,33 @@ class ZoneCommandsIT {
     }
   }
 
+  private Cli importSame(int serial, String records) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("same.test.zone"),
+            "$TTL 60\n@ SOA ns.invalid. root %d 3600 600 86400 60\n@ NS ns.invalid.\n%s"
+                .formatted(serial, records));
+    return SharedNode.done("zone", "import", file.toString(), "--output", "json");
+  }
+
+  private static String unchangedNames() {
+    return SharedNode.done("records", "get", "same.test.", "a.same.test.").out();
+  }
+
+  @Test
+  void anImportLeavesTheGenerationsOfUnchangedNames() throws IOException {
+    importSame(1, "a A 192.0.2.1\nb A 192.0.2.2\n");
+    String before = unchangedNames();
+
+    Cli changed = importSame(2, "a A 192.0.2.1\nb A 192.0.2.3\nc A 192.0.2.4\n");
+    Cli onlySerial = importSame(77, "a A 192.0.2.1\nb A 192.0.2.3\nc A 192.0.2.4\n");
+
+    assertThat(changed.out()).containsPattern("\"enacted_?[cC]ount\": \"2\"");
+    assertThat(onlySerial.out()).contains("\"serial\": 77");
+    assertThat(unchangedNames()).isEqualTo(before);
+    assertThat(SharedNode.done("records", "list", "--zone", "same.test.").lines()).hasSize(5);
+  }
+
   @Test
   void exportReproducesAnImportedZoneFile() throws IOException {
     Path in = directory.resolve("in.zone");

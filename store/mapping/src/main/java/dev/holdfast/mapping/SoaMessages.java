@@ -1,6 +1,7 @@
 package dev.holdfast.mapping;
 
 import dev.holdfast.source.FileSoa;
+import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 
@@ -43,6 +44,16 @@ public final class SoaMessages {
     return new FileSoa(
         soa(field.child("fields"), message.getFields()),
         Serial.of(Integer.toUnsignedLong(message.getSerial())));
+  }
+
+  /// The one name of an import that changes only the SOA of `zone`.
+  ///
+  /// An import needs a name. Repeating the apex would overtake the plans that wait there, and could
+  /// undo a failover, so the import states that a name which nobody has stays without records.
+  public static PlannedEndpoint placeholder(String zone) {
+    return PlannedEndpoint.newBuilder()
+        .setName("_holdfast-set-soa." + (zone.equals(".") ? "" : zone))
+        .build();
   }
 
   private static int seconds(Field field, int unsigned) {

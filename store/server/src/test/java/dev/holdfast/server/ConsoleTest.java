@@ -175,6 +175,18 @@ class ConsoleTest {
   }
 
   @Test
+  void anUploadTakesItsZoneFromTheNameOfTheFileAndSendsOnlyTheNamesThatChange() {
+    String text = SOA + "@ 60 NS ns1\n@ 60 NS ns2\napi 60 A 192.0.2.1\nnew 60 A 192.0.2.9\n";
+    String file = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+
+    String form = "{\"fileName\": \"example.zone\", \"file\": \"%s\"}".formatted(file);
+
+    assertThat(signedIn("/forms/zone-file", form).body())
+        .contains("\"endpoints\":[{\"name\":\"new.example.\"")
+        .doesNotContain("api.example.");
+  }
+
+  @Test
   void anUploadCanNeitherReadFilesNorFillTheHeap() {
     assertThat(upload(SOA + "$INCLUDE other.zone\n").body())
         .contains("\"line\":2", "$INCLUDE works only in a file");

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.importing;
 
+import dev.holdfast.dns.zonefile.ZoneFileName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -66,11 +66,16 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
 
   /// Has a node try the import without making it.
   ///
+  /// @param without names in the file that are left out
   /// @param unfreezes whether the zone's freeze would be ended first
   /// @return why the import could not be tried; empty if the store would accept it
   /// @throws RefusedException if the store would refuse it
   Optional<String> preview(
-      ZoneFile zone, String what, Collection<DomainName> deleted, boolean unfreezes) {
+      ZoneFile zone,
+      String what,
+      Set<DomainName> without,
+      Collection<DomainName> deleted,
+      boolean unfreezes) {
     PreviewedImport previewed =
         PreviewedImport.newBuilder()
             .setRequest(request(zone, what, 0))
@@ -80,7 +85,7 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
     try {
       return client
               .plans()
-              .previewImport(previewed, () -> endpoints(zone, Set.of(), deleted).iterator())
+              .previewImport(previewed, () -> endpoints(zone, without, deleted).iterator())
           ? Optional.empty()
           : oldNodes;
     } catch (OverLimitException | NotPermittedException failure) {
@@ -238,6 +243,9 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
 
   private static Stream<PlannedEndpoint> endpoints(
       ZoneFile zone, Set<DomainName> without, Collection<DomainName> deleted) {
+    if (deleted.isEmpty() && without.containsAll(zone.endpoints().keySet())) {
+      return Stream.of(SoaMessages.placeholder(zone.apex().toString()));
+    }
     return Stream.concat(
         zone.endpoints().entrySet().stream()
             .filter(endpoint -> !without.contains(endpoint.getKey()))

@@ -4,6 +4,7 @@ import dev.holdfast.agents.primary.PrimaryException;
 import dev.holdfast.agents.primary.PrimaryServer;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.dns.zonefile.ZoneFileName;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Imports a zone that may be there already: compares first, and sends it only where something
-/// differs.
+/// Imports a zone that may be there already: compares first, and sends only the names that differ,
+/// so that the others keep their generations.
 record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
 
   private static final String OUTSIDE = "outside-zone";
@@ -45,10 +45,23 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
           found,
           difference,
           Optional.empty(),
-          load.preview(found.zone(), what, deleted, unfreezes));
+          load.preview(
+              found.zone(), what, unsent(found, difference, Set.of()), deleted, unfreezes));
     } catch (RefusedException | CommandException refused) {
       return new ZoneResult.Shown(found, difference, Optional.of(refused), Optional.empty());
     }
+  }
+
+  /// The names of the file that the import leaves out.
+  private static Set<DomainName> unsent(
+      FoundZone found, Difference difference, Set<DomainName> elsewhere) {
+    Set<DomainName> unsent = new HashSet<>(elsewhere);
+    if (!difference.isNew() && !found.zone().hasSignatures()) {
+      found.zone().endpoints().keySet().stream()
+          .filter(name -> !difference.changed().contains(name))
+          .forEach(unsent::add);
+    }
+    return unsent;
   }
 
   /// The names that `--replace` deletes.
@@ -97,7 +110,8 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
     if (options.replace() && !before.missing().isEmpty()) {
       return replace(found, what, elsewhere, leftOut);
     }
-    ImportZoneResponse response = load.run(found.zone(), what, 0, elsewhere, List.of());
+    ImportZoneResponse response =
+        load.run(found.zone(), what, 0, unsent(found, before, elsewhere), List.of());
     return new ZoneResult.Live(found, before, response, false, leftOut);
   }
 
@@ -112,7 +126,8 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
       Difference before = Difference.of(client(), found.zone(), false).without(elsewhere);
       List<DomainName> deleted = deleted(before);
       sent = true;
-      ImportZoneResponse response = load.run(found.zone(), what, generation, elsewhere, deleted);
+      ImportZoneResponse response =
+          load.run(found.zone(), what, generation, unsent(found, before, elsewhere), deleted);
       return new ZoneResult.Live(found, before, response, true, leftOut);
     } catch (RefusedException refused) {
       if (refused.names("stale-generation")) {

@@ -56,6 +56,12 @@ public record ZoneFile(
     return endpoints.values().stream().mapToLong(RecordSets::size).sum();
   }
 
+  /// Whether the file has signatures or proofs of absence. An import must bring all names of such a
+  /// file, because it replaces all signatures of the zone, and the node verifies them together.
+  public boolean hasSignatures() {
+    return endpoints.values().stream().anyMatch(it -> Signatures.without(it).size() < it.size());
+  }
+
   /// The record sets that a file cannot hold as they are, because they are weighted.
   public List<RecordSet> weighted() {
     return endpoints.values().stream()

@@ -78,14 +78,18 @@ public final class ZoneFileReader {
   /// Reads a zone that a client has sent to a node. It cannot include files, and a few `$GENERATE`
   /// lines cannot fill the node's heap.
   ///
-  /// @param origin empty if the file must give it
+  /// @param origin empty if the file, or else its name, must give it
   /// @param maxGeneratedCharacters how much text `$GENERATE` may make
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
   public static ZoneFile readUpload(
       InputStream in, String name, Optional<DomainName> origin, long maxGeneratedCharacters)
       throws IOException {
-    Origin first = origin.<Origin>map(Origin.Known::new).orElseGet(Origin.Unknown::new);
+    Origin first =
+        origin
+            .<Origin>map(Origin.Known::new)
+            .or(() -> ZoneFileName.zone(name).map(Origin.Known::new).map(Origin.Assumed::new))
+            .orElseGet(Origin.Unknown::new);
     return read(in, name, first, Optional.empty(), new Includes.Nowhere(), maxGeneratedCharacters);
   }
 

@@ -55,13 +55,12 @@ final class ImportDifference {
     this.changed = names.stream().filter(Name::changes).toList();
   }
 
-  /// The names to import. A name with a routing policy is left out if the file only repeats its
-  /// present answer, as an export does, so that the name keeps its failover.
+  /// The names to import. Unchanged names are left out, so that they keep their generations.
   List<PlannedEndpoint> endpoints() {
-    return names.stream()
-        .filter(name -> name.changes() || !name.hasPolicy())
-        .map(name -> EndpointMessages.planned(name.owner(), name.inFile()))
-        .toList();
+    List<Name> sent = file.hasSignatures() ? names : changed;
+    return sent.isEmpty()
+        ? List.of(SoaMessages.placeholder(file.apex().toString()))
+        : sent.stream().map(name -> EndpointMessages.planned(name.owner(), name.inFile())).toList();
   }
 
   boolean isAny() {

@@ -51,13 +51,14 @@ final class ZoneFileForm {
     String typed = input.text("zone").strip();
     Optional<DomainName> origin =
         typed.isEmpty() ? Optional.empty() : input.read("zone", () -> DomainName.of(typed));
+    String name = input.text("fileName").isEmpty() ? "file" : input.text("fileName");
     byte[] octets = octets(input);
     if (input.hasProblems()) {
       return input.problems();
     }
     try {
       return previewed(
-          ZoneFileReader.readUpload(new ByteArrayInputStream(octets), "file", origin, MAX_BYTES),
+          ZoneFileReader.readUpload(new ByteArrayInputStream(octets), name, origin, MAX_BYTES),
           input,
           caller);
     } catch (InvalidZoneFileException invalid) {

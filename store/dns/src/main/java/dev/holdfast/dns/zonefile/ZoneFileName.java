@@ -1,4 +1,4 @@
-package dev.holdfast.cli.importing;
+package dev.holdfast.dns.zonefile;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The zone that a file's name suggests: `eu.example.zone`, `db.eu.example`, `eu.example.db`. It
 /// counts only where the file itself does not name its zone.
-final class ZoneFileName {
+public final class ZoneFileName {
 
   private static final Pattern WITH_SUFFIX =
       Pattern.compile(
@@ -28,15 +28,20 @@ final class ZoneFileName {
   private ZoneFileName() {}
 
   /// Whether only zone files are usually called so.
-  static boolean isUsual(Path file) {
-    String name = withoutTxt(file);
+  public static boolean isUsual(Path file) {
+    String name = withoutTxt(file.getFileName().toString());
     Matcher suffix = WITH_SUFFIX.matcher(name);
     return WITH_PREFIX.matcher(name).matches()
         || (suffix.matches() && suffix.group("suffix").matches("(?i)zone|db|dns"));
   }
 
-  static Optional<DomainName> zone(Path file) {
-    String name = withoutTxt(file);
+  public static Optional<DomainName> zone(Path file) {
+    return zone(file.getFileName().toString());
+  }
+
+  /// @param fileName without a directory
+  public static Optional<DomainName> zone(String fileName) {
+    String name = withoutTxt(fileName);
     Matcher suffix = WITH_SUFFIX.matcher(name);
     if (suffix.matches()) {
       return zone(suffix.group("zone"), suffix.group("suffix").equalsIgnoreCase("zone"));
@@ -45,8 +50,7 @@ final class ZoneFileName {
     return zone(prefix.matches() ? prefix.group("zone") : name, false);
   }
 
-  private static String withoutTxt(Path file) {
-    String name = file.getFileName().toString();
+  private static String withoutTxt(String name) {
     Matcher added = WITH_TXT.matcher(name);
     return added.matches() ? added.group("name") : name;
   }

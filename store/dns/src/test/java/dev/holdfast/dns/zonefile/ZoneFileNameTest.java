@@ -1,4 +1,4 @@
-package dev.holdfast.cli.importing;
+package dev.holdfast.dns.zonefile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
