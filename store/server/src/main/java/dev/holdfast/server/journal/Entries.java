@@ -45,6 +45,7 @@ import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,11 +56,16 @@ import java.util.stream.Stream;
 /// Turns one applied step into the lines of its entry. Changes come from the delta of the two
 /// states, so no command can change a name unseen. A line takes only names from the command, which
 /// may also hold keys and tokens.
-final class Entries {
+public final class Entries {
   /// A large entry has several lines, so that a search by name reads only one of them.
   static final int NAMES_PER_LINE = 1_000;
 
   static final int BYTES_PER_LINE = 32 << 10;
+
+  /// See [JournalWriter#add(AuditEntry, boolean)].
+  private interface Lines {
+    void add(AuditEntry line, boolean isWhole) throws IOException;
+  }
 
   private record Changed(DomainName name, Optional<Endpoint> before, Optional<Endpoint> after) {}
 
@@ -88,7 +94,7 @@ final class Entries {
   private record Alike(Contents before, Contents after, Optional<Change> change) {}
 
   private final Replica.Step step;
-  private final JournalWriter writer;
+  private final Lines writer;
   private final AuditEntry.Builder head;
   private final List<Changed> changed = new ArrayList<>();
   private final Map<Alike, JournalChange.Builder> changes = new LinkedHashMap<>();
@@ -96,7 +102,7 @@ final class Entries {
   private int names;
   private int bytes;
 
-  private Entries(Replica.Step step, JournalWriter writer) {
+  private Entries(Replica.Step step, Lines writer) {
     this.step = step;
     this.writer = writer;
     this.head = head(step);
@@ -104,7 +110,18 @@ final class Entries {
 
   /// @param step one that has added an entry to the audit log
   static void write(Replica.Step step, JournalWriter writer) throws IOException {
-    new Entries(step, writer).writeLines();
+    new Entries(step, writer::add).writeLines();
+  }
+
+  /// The lines that [#write] would write, for a simulation without files.
+  public static List<AuditEntry> linesOf(Replica.Step step) {
+    List<AuditEntry> lines = new ArrayList<>();
+    try {
+      new Entries(step, (line, _) -> lines.add(line)).writeLines();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("a list refuses a line", impossible);
+    }
+    return lines;
   }
 
   private void writeLines() throws IOException {
