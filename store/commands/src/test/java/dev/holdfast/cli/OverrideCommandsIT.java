@@ -2,6 +2,12 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.v1.ReportBackendsRequest;
+import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Goal: each refusal by a guard prints one command, and that command gets the change past all
-/// guards, and no other change.
+/// Goal: each refusal by a guard prints one command, and that command gets the change past the
+/// guard, and no other change.
 @Tag("thorough")
 class OverrideCommandsIT {
 
@@ -25,6 +31,7 @@ class OverrideCommandsIT {
   private static final AtomicInteger TESTS = new AtomicInteger();
 
   private final String zone = "past%d.test.".formatted(TESTS.incrementAndGet());
+  private TestCluster cluster = SharedNode.cluster();
   @TempDir Path directory;
 
   @BeforeEach
@@ -132,7 +139,7 @@ class OverrideCommandsIT {
     String plan = submit("geo: {type: A, value: 192.0.2.9}");
     String command = "override grant --plan %s --reason ".formatted(plan);
     assertThat(refused("plan enact " + plan))
-        .contains("(keep-variants)", "'holdfast " + command + "TEXT'")
+        .contains("(keep-variants)", "--plan %s --rule keep-variants --at geo.".formatted(plan))
         .doesNotContain("max-removal");
 
     assertThat(done(command + "simpler").out())
@@ -142,6 +149,78 @@ class OverrideCommandsIT {
     assertThat(refused("plan enact " + other)).contains("(keep-variants)");
     done("plan enact " + plan);
     assertThat(done(command + "again").out()).contains("No guard refuses");
+  }
+
+  /// `www` waits for a dead backend in the same plan as the deletions. The test has its own node,
+  /// because other tests expect that no planner reports to the shared one.
+  @Test
+  void theCommandThatDriftPrintsLiftsOnlyTheRefusalsOfItsRows() throws IOException {
+    try (TestCluster own = TestCluster.start()) {
+      cluster = own;
+      done("zone create ZONE --name-server ns1.example.net.");
+      done("records put old.ZONE 60 A 192.0.2.9");
+      done("records put a,b.ZONE 60 A 192.0.2.9");
+      String pool =
+          """
+          www:
+            type: A
+            value: %s
+            octodns: {healthcheck: {protocol: TCP, port: 80}}
+            dynamic: {pools: {main: {values: [{value: %1$s}]}}, rules: [{pool: main}]}
+          """;
+      reportBackends("127.0.0.2", "127.0.0.3");
+      done("plan enact " + submit(pool.formatted("127.0.0.2")));
+      String plan = submit(pool.formatted("127.0.0.3") + "old: []\n'a,b': []", " --source files");
+      String names = "a\\044b.%s,old.%1$s".formatted(zone);
+      String command = "override grant --plan %s --rule never-empty --at %s --reason TEXT";
+      assertThat(run("drift ZONE").out())
+          .contains("--plan %s --rule dead-answer --at www.%s ".formatted(plan, zone))
+          .contains("'holdfast " + command.formatted(plan, '"' + names + '"') + "'");
+
+      Cli granted = done(command.formatted(plan, names));
+
+      assertThat(granted.out()).contains("lifts never-empty at").doesNotContain("www");
+      assertThat(granted.err()).contains("A part of the plan still waits");
+      assertThat(run("plan diff " + plan).out())
+          .contains("(dead-answer)")
+          .doesNotContain("never-empty");
+    }
+  }
+
+  private void reportBackends(String up, String down) {
+    HealthCheck.Options check = new HealthCheck.Options(HealthCheck.Protocol.TCP, 80, "", "");
+    var report = ReportBackendsRequest.newBuilder().setPlanner("planner-1");
+    for (String address : List.of(up, down)) {
+      report
+          .addBackendsBuilder()
+          .setCheck(check.at(RdataText.parse(RecordType.A, address)).key())
+          .setProblem(address.equals(down) ? "connection refused" : "");
+    }
+    try (HoldfastClient client = cluster.client("ada")) {
+      client.backends().report(report.build());
+    }
+  }
+
+  @Test
+  void aRuleOrANameAloneSelectsAmongTheRefusalsOfAPlan() throws IOException {
+    done("guards set ZONE --max-removal 50% --velocity 60%/1h --ttl-range 30s..1d");
+    done("records put api.ZONE 60 A 192.0.2.1");
+    String plan =
+        submit("api: {type: A, ttl: 5, value: 192.0.2.1}\nwww: {type: A, value: 192.0.2.9}");
+    String grant = "override grant --reason meant --plan %s ".formatted(plan);
+    assertThat(refused(grant + "--rule ttl-range --at www.ZONE"))
+        .contains("has no refusal by ttl-range at www." + zone);
+    assertThat(done("override list").out()).doesNotContain(zone);
+
+    Cli first = done(grant + "--rule ttl-range");
+    assertThat(first.out()).contains("lifts ttl-range at api." + zone).doesNotContain("www");
+    assertThat(first.err()).contains("still waits");
+    assertThat(done(grant + "--rule max-removal --at www.ZONE").err()).contains("still waits");
+    Cli last = done(grant + "--at WWW.ZONE");
+
+    assertThat(last.out()).contains("lifts velocity at www." + zone);
+    assertThat(last.err()).doesNotContain("still waits");
+    done("plan enact " + plan);
   }
 
   @Test
@@ -201,12 +280,16 @@ class OverrideCommandsIT {
 
   /// Returns the generation of the plan.
   private String submit(String entries) throws IOException {
+    return submit(entries, "");
+  }
+
+  private String submit(String entries, String options) throws IOException {
     Path file = Files.writeString(directory.resolve(zone + "yaml"), entries);
-    return done("plan submit " + file).out().split(" ")[1];
+    return done("plan submit " + file + options).out().split(" ")[1];
   }
 
   private Cli run(String line) {
-    return SharedNode.run(line.replace("ZONE", zone).split(" "));
+    return Cli.at(cluster.grpcAddresses(), line.replace("ZONE", zone).split(" "));
   }
 
   private Cli done(String line) {

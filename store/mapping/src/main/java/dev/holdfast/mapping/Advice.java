@@ -1,5 +1,6 @@
 package dev.holdfast.mapping;
 
+import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.DriftEntry;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -24,7 +25,10 @@ import java.util.stream.Collectors;
 /// it has no value. In both, a command of Holdfast has its options after its other arguments.
 public final class Advice {
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\b[A-Z]+\\b");
+  /// `--at` takes a list, and would read a name with a comma as two other names.
+  private static final String AT_NAME = "--at NAME";
+
+  private static final Pattern PLACEHOLDER = Pattern.compile(AT_NAME + "\\b|\\b[A-Z]+\\b");
   private static final Pattern SPECIFIER = Pattern.compile("(?<=[ =])'%s'|%[sd]");
 
   /// Marks a value that begins with a hyphen, until its place in the command is known. A
@@ -47,14 +51,25 @@ public final class Advice {
     return new Advice(template);
   }
 
-  /// The next step of `entry`, for its own name, plan, planner and source.
-  public static String forDrift(DriftEntry entry) {
+  /// The next step that `entries` share. `NAMES` stands for all their names, and the other
+  /// placeholders for the name, plan, planner and source of the first.
+  public static String forDrift(List<DriftEntry> entries) {
+    DriftEntry entry = entries.getFirst();
+    List<String> names =
+        entries.stream().map(DriftEntry::getName).limit(Limits.NAMES_PER_CALL).toList();
     return of(entry.getNextStep())
+        .with("NAMES", nameList(names))
         .with("NAME", entry.getName())
         .with("PLAN", entry.getGeneration() == 0 ? "" : entry.getGeneration())
         .with("PLANNER", entry.getPlanner())
         .with("SOURCE", entry.getSource())
         .text();
+  }
+
+  /// The value of an option such as `--at`. Commas separate the names, so a comma within a name is
+  /// written as its DNS escape.
+  static String nameList(List<String> names) {
+    return names.stream().map(name -> name.replace(",", "\\044")).collect(Collectors.joining(","));
   }
 
   /// Replaces each `%s` and `%d` of `format` by the next value. A collection gives one argument for
@@ -75,10 +90,16 @@ public final class Advice {
   }
 
   public String text() {
-    return fill(
-        template,
-        PLACEHOLDER,
-        it -> values.containsKey(it) ? argument(values.get(it), ShellWord::of) : it);
+    return fill(template, PLACEHOLDER, this::filling);
+  }
+
+  private String filling(String placeholder) {
+    if (placeholder.equals(AT_NAME) && values.containsKey("NAME")) {
+      return "--at " + argument(nameList(List.of(values.get("NAME").toString())), ShellWord::of);
+    }
+    return values.containsKey(placeholder)
+        ? argument(values.get(placeholder), ShellWord::of)
+        : placeholder;
   }
 
   private static String fill(String text, Pattern gap, Function<String, String> filling) {

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// The one command that gets a change past the guards that refuse it. Nodes, enactors and commands
 /// take its wording from here, so an operator reads the same in an error, a log and the console.
@@ -20,18 +19,23 @@ public final class OverrideAdvice {
   public static final String FOR_DRY_RUN =
       "To allow it, run the command with --grant-override --reason TEXT in place of --dry-run.";
 
-  /// For the preview of files, which have no generation yet.
-  public static final String FOR_FILES =
-      "Once the files are submitted, '%s' allows it".formatted(commandForPlan("PLAN"));
-
   private OverrideAdvice() {}
 
-  public static String forPlan(long generation) {
-    return toRun(commandForPlan(Long.toString(generation)));
+  /// For a plan. The command names the guard and the name of the refusal that it is shown with,
+  /// because a plan can also hold other people's edits, which wait for good reasons.
+  public static String forPlan(long generation, NeededOverride needed) {
+    return toRun(commandForPlan(generation, needed));
   }
 
-  private static String commandForPlan(String plan) {
-    return Advice.command("holdfast override grant --plan %s --reason TEXT", plan);
+  /// For the preview of files, which have no generation yet.
+  public static String forFiles(NeededOverride needed) {
+    return "Once the files are submitted, '%s' allows it".formatted(commandForPlan("PLAN", needed));
+  }
+
+  private static String commandForPlan(Object plan, NeededOverride needed) {
+    return Advice.command(
+        "holdfast override grant --plan %s --rule %s --at %s --reason TEXT",
+        plan, String.join(",", needed.getRulesList()), Advice.nameList(needed.getEndpointsList()));
   }
 
   /// For a write that is neither a plan nor a command, such as a DNS update or a failover.
@@ -41,15 +45,10 @@ public final class OverrideAdvice {
     return toRun(commandForNames(needed) + (forEnactors ? " --for-enactors" : ""));
   }
 
-  /// Commas separate the names, so a comma within a name is written as its DNS escape.
   public static String commandForNames(NeededOverride needed) {
-    String names =
-        needed.getEndpointsList().stream()
-            .map(name -> name.replace(",", "\\044"))
-            .collect(Collectors.joining(","));
     return Advice.command(
         "holdfast override grant --rule %s --at %s --for 10m --reason TEXT",
-        String.join(",", needed.getRulesList()), names);
+        String.join(",", needed.getRulesList()), Advice.nameList(needed.getEndpointsList()));
   }
 
   private static String toRun(String command) {

@@ -21,6 +21,12 @@ class AdviceTest {
   }
 
   @Test
+  void aNameWithACommaStaysOneNameInAListOfNames() {
+    assertThat(Advice.of("holdfast override grant --at NAME").with("NAME", "a,b.example.").text())
+        .isEqualTo("holdfast override grant --at \"a\\044b.example.\"");
+  }
+
+  @Test
   void fillsOnlyWholePlaceholdersOfTheTemplate() {
     assertThat(filled("PLAN")).isEqualTo("PLAN CNAME 7");
   }

@@ -79,7 +79,8 @@ class DeadBackendsTest {
         .asString()
         .contains(
             NEW,
-            "holdfast override grant --plan %d --reason TEXT".formatted(enact.getGeneration()));
+            "holdfast override grant --plan %d --rule dead-answer --at %s --reason TEXT"
+                .formatted(plan, WEB));
     assertThat(names.answer("api.example.")).containsExactly(OLD);
     assertThat(names.drift())
         .extracting(DriftEntry::getName, DriftEntry::getCause)

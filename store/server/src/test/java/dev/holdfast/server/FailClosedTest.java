@@ -105,7 +105,9 @@ class FailClosedTest {
     var diff = DiffPlanRequest.newBuilder().setGeneration(plan);
     assertThat(
             one.node().plans().diffPlan(diff.build()).getEndpoints(0).getRefusals(0).getMessage())
-        .contains("holdfast override grant --plan %d --reason TEXT".formatted(plan));
+        .contains(
+            "holdfast override grant --plan %d --rule never-empty --at %s --reason TEXT"
+                .formatted(plan, WEB));
 
     GrantOverrideRequest.Builder grant =
         permission(WEB)

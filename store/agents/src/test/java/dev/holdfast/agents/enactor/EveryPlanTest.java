@@ -364,7 +364,9 @@ class EveryPlanTest {
           .singleElement()
           .asString()
           .contains(
-              "(min-addresses)", "holdfast override grant --plan %d --reason TEXT".formatted(few));
+              "(min-addresses)",
+              "holdfast override grant --plan %d --rule min-addresses --at %s --reason TEXT"
+                  .formatted(few, zone.endpoint("few")));
       setGuards(GuardSettings.newBuilder());
       until(() -> zone.generation("few") == few);
     } finally {

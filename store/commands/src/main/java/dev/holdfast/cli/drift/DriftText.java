@@ -135,13 +135,17 @@ public final class DriftText {
     return table.toString();
   }
 
-  /// Each step is printed once, with the commands for the first entry that needs it.
+  /// Each step is printed once, for the entries that need it.
   private static String nextSteps(List<DriftEntry> entries) {
-    Map<String, DriftEntry> firstByStep = new LinkedHashMap<>();
-    entries.forEach(entry -> firstByStep.putIfAbsent(entry.getNextStep(), entry));
-    return firstByStep.values().stream()
-        .map(
-            entry -> "  %s: %s".formatted(ReasonText.why(entry.getCause()), Advice.forDrift(entry)))
+    Map<String, List<DriftEntry>> byStep =
+        entries.stream()
+            .collect(
+                Collectors.groupingBy(
+                    DriftEntry::getNextStep, LinkedHashMap::new, Collectors.toList()));
+    return byStep.values().stream()
+        .map(alike ->
+            "  %s: %s"
+                .formatted(ReasonText.why(alike.getFirst().getCause()), Advice.forDrift(alike)))
         .collect(Collectors.joining("\n", "Next steps:\n", ""));
   }
 

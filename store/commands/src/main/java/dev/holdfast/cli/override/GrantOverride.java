@@ -12,13 +12,10 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Limits;
-import dev.holdfast.v1.DiffPlanRequest;
-import dev.holdfast.v1.DiffPlanResponse;
-import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.GrantedOverride;
-import dev.holdfast.v1.PageRequest;
+import dev.holdfast.v1.NeededOverride;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,8 +31,8 @@ import picocli.CommandLine.Option;
     description = {
       "Grants a temporary exception: changes may break the given guards at the given names.",
       "With --plan, the command finds the guards and names that refuse that plan, and the"
-          + " enactors then make it live. The override serves only that version of the files.",
-      "With --rule and --at, the command prints the id of the override. Pass that id to your change with"
+          + " enactors then make it live. The override serves only that version of the files. Add --rule, --at or both to lift only some of the plan's refusals.",
+      "Without --plan, the command prints the id of the override. Pass that id to your change with"
           + " --override, or use --for-enactors if an enactor makes the change. No override"
           + " lets an older plan replace a newer one, or lifts a freeze.",
       "The rule fail-closed is a permanent permission. It lets the names with that failure"
@@ -43,6 +40,7 @@ import picocli.CommandLine.Option;
           + " their backends die."
     },
     footer = {
+      "  holdfast override grant --plan 17 --rule never-empty --at old.eu.example. --reason 'shut down'",
       "  holdfast override grant --plan 17 --reason 'the site has moved'",
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
           + " 'shut down'",
@@ -62,7 +60,7 @@ final class GrantOverride extends ClusterCommand {
       names = "--plan",
       paramLabel = "GEN",
       description =
-          "Lift all guards that refuse this sealed plan, in place of --rule and --at. The stages of"
+          "Lift guards for this sealed plan. Without --rule and --at, that lifts all guards that refuse the plan, including dead-answer. The stages of"
               + " a rollout still apply. 'holdfast plan diff GEN' shows the refusals first.")
   private Optional<Long> plan = Optional.empty();
 
@@ -177,32 +175,32 @@ final class GrantOverride extends ClusterCommand {
   }
 
   private ExitCode grantForPlan(HoldfastClient client, Console console, long generation) {
-    if (!rules.isEmpty() || !names.isEmpty() || uses != 0) {
-      throw CommandException.usage(
-          "--plan finds the guards and names itself. Leave out --rule, --at and --uses.");
+    if (uses != 0) {
+      throw CommandException.usage("An override for a plan has one use. Leave out --uses.");
     }
-    DiffPlanResponse diff =
-        client
-            .plans()
-            .diff(
-                DiffPlanRequest.newBuilder()
-                    .setGeneration(generation)
-                    .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
-                    .setWithOverride(true)
-                    .setPage(PageRequest.newBuilder().setPageSize(1))
-                    .build());
+    PlanRefusals refusals = new PlanRefusals(client, generation);
     String otherRefusals = "'holdfast plan diff %d' shows why.".formatted(generation);
-    if (!diff.hasNeededOverride()) {
-      if (diff.getRefusedDespiteOverride()) {
+    if (refusals.all().isEmpty()) {
+      if (refusals.waitsAnyway()) {
         throw CommandException.refused(
             "Plan %d is refused or waits, but not for a guard that you can lift, so no override was granted. %s"
                 .formatted(generation, otherRefusals));
       }
       console.show(
-          GrantOverrideResponse.newBuilder().setHeader(diff.getHeader()),
+          GrantOverrideResponse.newBuilder().setHeader(refusals.header()),
           () -> "No guard refuses plan %d, so no override was granted.".formatted(generation));
       return ExitCode.DONE;
     }
+    NeededOverride chosen =
+        refusals
+            .only(rules, names)
+            .orElseThrow(() ->
+                CommandException.refused(
+                    "Plan %d has no refusal%s%s, so no override was granted. 'holdfast plan diff %1$d' shows its refusals."
+                        .formatted(
+                            generation,
+                            rules.isEmpty() ? "" : " by " + String.join(" or ", rules),
+                            names.isEmpty() ? "" : " at " + String.join(" or ", names))));
     GrantOverrideResponse response =
         client
             .overrides()
@@ -210,8 +208,8 @@ final class GrantOverride extends ClusterCommand {
                 GrantOverrideRequest.newBuilder()
                     .setHeader(ChangeOptions.header(reason.orElseThrow(), requestId))
                     .setPlan(generation)
-                    .addAllRules(diff.getNeededOverride().getRulesList())
-                    .addAllEndpoints(diff.getNeededOverride().getEndpointsList())
+                    .addAllRules(chosen.getRulesList())
+                    .addAllEndpoints(chosen.getEndpointsList())
                     .setExpiresIn(TimeMessages.message(time.orElse(USUAL_TIME_FOR_PLAN)))
                     .build());
     GrantedOverride granted = response.getOverride();
@@ -225,7 +223,7 @@ final class GrantOverride extends ClusterCommand {
                     Texts.listed(granted.getEndpointsList(), false),
                     generation,
                     Times.print(granted.getExpiresAt())));
-    if (diff.getRefusedDespiteOverride()) {
+    if (refusals.waitsDespite(granted)) {
       console.note("A part of the plan still waits. " + otherRefusals);
     }
     return ExitCode.DONE;

@@ -515,9 +515,24 @@ public final class DriftScan {
         .setRule(refusal.map(Refusal::rule).orElse(""))
         .setDetail((instead + why + gate(entry)).strip());
     refusal
-        .flatMap(it -> NeededOverrides.adviceForPlan(it, newest, state))
+        .flatMap(it -> overrideAdvice(it, entry, newest))
         .ifPresent(
             advice -> message.setNextStep("%s %s.".formatted(message.getNextStep(), advice)));
+  }
+
+  /// The command has the name at which the guard refuses, which the caller may not be allowed to
+  /// read.
+  private Optional<String> overrideAdvice(Refusal refusal, Planned entry, long plan) {
+    return Redaction.hides(refusal, this::isWanted)
+            || isBudgetOfOtherZone(refusal, state.zones().at(entry.listedAs()))
+        ? Optional.of("To see what allows it, run 'holdfast plan diff PLAN'")
+        : NeededOverrides.adviceForRow(refusal, entry.name(), plan, state);
+  }
+
+  private static boolean isBudgetOfOtherZone(Refusal refusal, NameState name) {
+    return refusal instanceof Refusal.GuardBroken broken
+        && broken.rule().equals(MaxEndpointsChanged.RULE)
+        && !broken.name().equals(name.zone().orElseThrow().name());
   }
 
   /// The caller may have no role for another zone, so its names and size are left out.
@@ -526,11 +541,7 @@ public final class DriftScan {
       return "the plan would break a guard at a name of another zone that leads here (%s)"
           .formatted(refusal.rule());
     }
-    boolean isOfOtherZone =
-        refusal instanceof Refusal.GuardBroken broken
-            && broken.rule().equals(MaxEndpointsChanged.RULE)
-            && !broken.name().equals(name.zone().orElseThrow().name());
-    return isOfOtherZone
+    return isBudgetOfOtherZone(refusal, name)
         ? "the plan changes too many names of another zone at once (%s)".formatted(refusal.rule())
         : RefusalText.withoutNextStep(refusal, state);
   }

@@ -107,7 +107,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
             .setCause(
                 planners(entries) + (viewer.seesAll() ? example.getDetail() : example.getRule()))
             .setGeneration(example.getGeneration())
-            .setNextStep(Advice.forDrift(example)));
+            .setNextStep(Advice.forDrift(List.of(example))));
   }
 
   private Severity severity(DriftCause cause, Instant since) {

@@ -167,7 +167,7 @@ public final class ReasonText {
       case DRIFT_CAUSE_ROLLOUT_ABORTED ->
           "'holdfast rollout show ZONE' shows why. Correct the plan file, and then run 'holdfast rollout resume ZONE'.";
       case DRIFT_CAUSE_NOT_IN_FILES ->
-          "If the name is still needed, put it back into its plan file. Otherwise delete it with 'holdfast records delete NAME --grant-override --reason TEXT', or see 'holdfast retire --help'.";
+          "If the name is still needed, put it back into its plan file. Otherwise delete it with 'holdfast records delete NAME', which shows the guards that protect it, or see 'holdfast retire --help'.";
       case DRIFT_CAUSE_RETIRING -> "To keep the name, put it back into its plan file.";
       case DRIFT_CAUSE_NO_SUCH_ZONE ->
           "Create the zone after which the plan file is named, with 'holdfast zone create ZONE --name-server SERVER', or remove the file.";

@@ -125,9 +125,15 @@ const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) => [
   version(files) || 'files without a commit or number',
 ];
 
+// An override is for the listed names only. Commas separate them, so a comma within a name is written as its DNS escape.
+function withNames(step = '', entries) {
+  const names = entries.map(entry => entry.name.replaceAll(',', '\\044')).join(',');
+  return step.replace('--at NAMES', () => command`--at ${names}`);
+}
+
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
   const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);
-  const steps = new Map(entries.map(entry => [entry.nextStep, entry.cause]));
+  const steps = Map.groupBy(entries, entry => entry.nextStep);
   return [
     warnings(counts),
     conditionCounts(counts),
@@ -141,7 +147,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
         'Next steps',
         ul(
           {},
-          [...steps].map(([step, cause]) => li({}, strong({}, why(cause)), ': ', step)),
+          [...steps].map(([step, alike]) => li({}, strong({}, why(alike[0].cause)), ': ', withNames(step, alike))),
         ),
       ),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),

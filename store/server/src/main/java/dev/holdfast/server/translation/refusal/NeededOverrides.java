@@ -43,13 +43,29 @@ public final class NeededOverrides {
     return Optional.of(OverrideAdvice.needed(rule, name.toString()));
   }
 
-  /// The sentence with the command that lets the plan of `generation` pass `refusal`.
+  /// The sentence with the command that lets the plan of `generation` pass `refusal`, and no other
+  /// refusal.
   public static Optional<String> adviceForPlan(Refusal refusal, long generation, State state) {
+    return of(refusal).map(needed -> advice(refusal, needed, generation, state));
+  }
+
+  /// As [#adviceForPlan], for the row `listed` of a list. If the guard refuses at that name, the
+  /// command has the placeholder `NAMES`, so that the list can print it once for many rows.
+  public static Optional<String> adviceForRow(
+      Refusal refusal, DomainName listed, long generation, State state) {
     return of(refusal)
         .map(needed ->
-            state.has(Feature.OVERRIDES_FOR_PLANS)
-                ? OverrideAdvice.forPlan(generation)
-                : adviceDuringUpgrade(refusal, needed, generation, state));
+            needed.getEndpoints(0).equals(listed.toString())
+                ? needed.toBuilder().setEndpoints(0, "NAMES").build()
+                : needed)
+        .map(needed -> advice(refusal, needed, generation, state));
+  }
+
+  private static String advice(
+      Refusal refusal, NeededOverride needed, long generation, State state) {
+    return state.has(Feature.OVERRIDES_FOR_PLANS)
+        ? OverrideAdvice.forPlan(generation, needed)
+        : adviceDuringUpgrade(refusal, needed, generation, state);
   }
 
   /// A cluster that still has a member of an earlier release cannot tie an override to a plan.

@@ -103,7 +103,10 @@ public final class Refusals {
     Refusal message = previewed(refusal, command, state);
     return message.hasNeededOverride()
         ? message.toBuilder()
-            .setMessage(RefusalText.of(refusal, state) + ". " + OverrideAdvice.FOR_FILES)
+            .setMessage(
+                RefusalText.of(refusal, state)
+                    + ". "
+                    + OverrideAdvice.forFiles(message.getNeededOverride()))
             .build()
         : message;
   }
