@@ -95,7 +95,8 @@ public final class Advice {
 
   private String filling(String placeholder) {
     if (placeholder.equals(AT_NAME) && values.containsKey("NAME")) {
-      return "--at " + argument(nameList(List.of(values.get("NAME").toString())), ShellWord::of);
+      String name = nameList(List.of(values.get("NAME").toString()));
+      return AT_NAME.replace("NAME", argument(name, ShellWord::of));
     }
     return values.containsKey(placeholder)
         ? argument(values.get(placeholder), ShellWord::of)
