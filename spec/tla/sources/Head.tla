@@ -249,7 +249,8 @@ SendsRetire == head.marks # {}
 Orphans == (head.marks \cap Named(Zone)) \ (IF OtherSourceKeeps THEN Shared ELSE {})
 
 (* The new names for which the wildcard can answer again.                  *)
-Reverted == {n \in Orphans : live[n].isNew /\ "*" \in Named(Zone) \ Orphans}
+Reverted == {n \in Orphans : /\ live[n].isNew /\ "*" \in Named(Zone) \ Orphans
+                             /\ RevertSparesHost => n \notin Targets(Zone)}
 
 (* The leader starts the delay of the marked names. It deletes those that  *)
 (* are reverted, or else those that are due. A stalled planner may have    *)

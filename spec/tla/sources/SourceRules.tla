@@ -1,7 +1,7 @@
 ----------------------------- MODULE SourceRules ----------------------------
 (***************************************************************************)
-(* The rules of Head, Versions, Branches, Returns and FileSoas, each with  *)
-(* a switch, as in Rules.                                                  *)
+(* The rules of Head, Versions, Branches, Returns, FileSoas and Pointers,  *)
+(* each with a switch, as in Rules.                                        *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the product as it is
 
@@ -12,6 +12,8 @@ ASSUME Without \subseteq
       "overtaking doubts", "overtaken mark doubts", "overtaken open doubts",
       "doubt outlasts offer", "rollback holds", "giving back doubts",
       "return unmarks", "retirement moves", "host is kept",
+      "revert spares host", "held edit keeps pointer",
+      "leaving host keeps pointer", "dropped pointer goes",
       "other source keeps", "first source decides", "files keep name",
       "other edit doubts", "late other edit doubts",
       "forgetting marks nothing", "way back exists", "way back needs all",
@@ -87,6 +89,19 @@ RetirementMoves == "retirement moves" \notin Without
 
 \* A name is not retired while a live record points to it.
 HostIsKept == "host is kept" \notin Without
+
+\* A revert does not delete such a name either.
+RevertSparesHost == "revert spares host" \notin Without
+
+\* The PTR record of a live address stays while its host's head is not fully
+\* applied.
+HeldEditKeepsPointer == "held edit keeps pointer" \notin Without
+
+\* It also stays while its host waits for its own retirement.
+LeavingHostKeepsPointer == "leaving host keeps pointer" \notin Without
+
+\* Otherwise a live address does not keep a PTR record that has left the files.
+DroppedPointerGoes == "dropped pointer goes" \notin Without
 
 \* A name is not retired while another source has it.
 OtherSourceKeeps == "other source keeps" \notin Without

@@ -12,9 +12,10 @@ CONSTANT Delegates    \* whether "shop" gets NS records and no wildcard exists
 VARIABLES
     plans,      \* the names of each of the two plans
     frozen,
+    isStaged,   \* whether the zone's first stage has room for only one name
     live
 
-vars  == <<plans, frozen, live>>
+vars  == <<plans, frozen, isStaged, live>>
 Names == {"shop", "www", "challenge"}
 
 Planned == plans[1] \cup plans[2]
@@ -28,36 +29,48 @@ SealPlan(p, ns) ==
     /\ live = {} /\ plans[p] = {} /\ (p = 2 => plans[1] # {})
     /\ ns # {} /\ ns \cap Planned = {}
     /\ plans' = [plans EXCEPT ![p] = ns]
-    /\ UNCHANGED <<frozen, live>>
+    /\ UNCHANGED <<frozen, isStaged, live>>
 
 (* An operator freezes a name, or ends its freeze.                         *)
 Freeze(n) ==
     /\ frozen' = IF n \in frozen THEN frozen \ {n} ELSE frozen \cup {n}
-    /\ UNCHANGED <<plans, live>>
+    /\ UNCHANGED <<plans, isStaged, live>>
+
+(* An operator gives the zone canary stages. Nobody approves the first.    *)
+SetRollOutPolicy ==
+    /\ ~Delegates /\ ~isStaged /\ Planned = {} /\ isStaged' = TRUE
+    /\ UNCHANGED <<plans, frozen, live>>
 
 (* Whether the children in plan p wait for their parent.                   *)
 ParentGoesFirst(p) ==
     /\ "shop" \in (IF AnyPlanBringsParent THEN Planned ELSE plans[p]) \ live
     /\ IF Delegates THEN DelegationFirst ELSE ParentFirst /\ WildcardAnswers
 
+(* The names of ns that the stage admits.                                  *)
+InStage(ns) ==
+    IF ~isStaged \/ StageTakesSubtree \/ ns = {} THEN ns
+    ELSE IF live # {} THEN {}
+    ELSE {IF "shop" \in ns THEN "shop" ELSE CHOOSE n \in ns : TRUE}
+
 (* The names of ns that go live in one independent enactment.              *)
 Passing(p, ns) ==
     LET free == ns \ (live \cup frozen) IN
     IF ParentGoesFirst(p) /\ "shop" \notin free THEN {}
     ELSE IF HeldKeepsWildcard /\ WildcardAnswers /\ "www" \in ns \cap frozen THEN {}
-    ELSE free
+    ELSE InStage(free)
 
 (* An enactor sends a slice of plan p.                                     *)
 EnactPlan(p, ns) ==
     /\ ns \subseteq plans[p] /\ Passing(p, ns) # {}
     /\ live' = live \cup Passing(p, ns)
-    /\ UNCHANGED <<plans, frozen>>
+    /\ UNCHANGED <<plans, frozen, isStaged>>
 
-Init == plans = <<{}, {}>> /\ frozen = {} /\ live = {}
+Init == plans = <<{}, {}>> /\ frozen = {} /\ isStaged = FALSE /\ live = {}
 
 Next ==
     \/ \E p \in {1, 2}, ns \in SUBSET Names : SealPlan(p, ns) \/ EnactPlan(p, ns)
     \/ \E n \in {"shop", "www"} : Freeze(n)
+    \/ SetRollOutPolicy
 
 Spec == Init /\ [][Next]_vars
 

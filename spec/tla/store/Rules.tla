@@ -110,7 +110,8 @@ ASSUME Without \subseteq
     \cup
     { "plan decides mode", "part is refused", "import only",
       "overtaken is abandoned", "pending is unclaimed", "parent first",
-      "any plan brings parent", "delegation first", "held keeps wildcard" }
+      "any plan brings parent", "delegation first", "held keeps wildcard",
+      "stage takes subtree" }
 
 \* A name takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
@@ -908,4 +909,7 @@ DelegationFirst == "delegation first" \notin Without
 
 \* No new name hides a wildcard from a held name of the same enactment.
 HeldKeepsWildcard == "held keeps wildcard" \notin Without
+
+\* A full stage of a rollout holds no new name that has lost its wildcard.
+StageTakesSubtree == "stage takes subtree" \notin Without
 =============================================================================

@@ -118,6 +118,7 @@ class ChecksTest {
             "Branches",
             "Returns",
             "FileSoas",
+            "Pointers",
             "Undo",
             "Repairs",
             "PartialReturns",

@@ -115,7 +115,7 @@ final class ProtectionBugs {
         Mutation.of(
                 "the delay does not begin when a name leaves the files",
                 RETIREMENT,
-                edit(MARKED, ".plus(it.marks().get(name.owner()).liveTime())", ""))
+                edit(MARKED, ".plus(it.marks().get(name.owner().plain()).liveTime())", ""))
             .from(3),
         Mutation.of(
                 "a revert takes back a name that was edited after its creation",
@@ -130,7 +130,7 @@ final class ProtectionBugs {
                 RETIREMENT,
                 edit(
                     MARKED,
-                    "|| byPermission.get(permission.get().suffix()) > permission.get().terms().budget()",
+                    "|| missing.byPermission().get(permission.get().suffix()) > permission.get().terms().budget()",
                     ""))
             .from(24));
   }
@@ -150,7 +150,7 @@ final class ProtectionBugs {
                 RETIREMENT,
                 edit(
                     WRITE + "RetirementLimit.java",
-                    "DomainName.fromWire(server.toBytes()).equals(owner)",
+                    "DomainName.fromWire(server.toBytes()).equals(update.owner())",
                     "false"),
                 edit(WRITE + "RetirementLimit.java", "isHost(update, draft.zones())", "false"))
             .from(141),
@@ -159,7 +159,7 @@ final class ProtectionBugs {
                 RETIREMENT,
                 edit(
                     WRITE + "RetirementLimit.java",
-                    "!new AffectedAliases(state.zones(), after).directlyTo(owner).isEmpty()",
+                    "NameReferences.to(update.before(), after, Reference.Kind.ALIASES).findAny().isPresent()",
                     "false"),
                 edit(
                     WRITE + "RetirementLimit.java",

@@ -392,23 +392,32 @@ final class SourceBugs {
                 DELETED,
                 edit(
                     MARKED,
-                    ".plus(it.marks().get(name.owner()).liveTime())",
-                    ".with(it.marks().get(name.owner()).at())"))
+                    ".plus(it.marks().get(name.owner().plain()).liveTime())",
+                    ".with(it.marks().get(name.owner().plain()).at())"))
             .from(4),
         Mutation.of(
                 "a script deletes a name that is in the files",
                 DELETED,
-                edit(LIMIT, "state.sources().have(update.before())", "false"))
+                edit(
+                    LIMIT,
+                    "state.sources().haveOnItsSide(update.before(), state.zones())",
+                    "false"))
             .from(12),
         Mutation.of(
                 "a name is retired that another source has",
                 DELETED,
                 edit(
                     LIMIT,
-                    "state.sources().have(update.before())",
-                    "!isOfOrphans && state.sources().have(update.before())"),
-                edit(MARKED, "if (state.sources().have(name)) {", "if (name == null) {"),
-                edit(SOURCES + "RetirementTransitions.java", "|| state.sources().have(name)", ""))
+                    "state.sources().haveOnItsSide(update.before(), state.zones())",
+                    "!isOfOrphans && state.sources().haveOnItsSide(update.before(), state.zones())"),
+                edit(
+                    MARKED,
+                    "if (state.sources().haveOnItsSide(name, state.zones())) {",
+                    "if (name == null) {"),
+                edit(
+                    SOURCES + "RetirementTransitions.java",
+                    "|| state.sources().haveOnItsSide(name, state.zones())",
+                    ""))
             .from(11),
         Mutation.of(
                 "an orphan that stays hides the wildcard from a retired name",

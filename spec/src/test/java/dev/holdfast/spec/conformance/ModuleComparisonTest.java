@@ -34,6 +34,8 @@ class ModuleComparisonTest {
     "Head_teams,          PlanAtOnce Delete",
     "Head_shared,         PlanAtOnce OfferVersions",
     "Head_reverts,        PlanAtOnce Retire",
+    "Head_wildcard_mail,  PlanAtOnce Retire",
+    "Pointers,            RetireHost RetirePointer",
     "Versions_unordered,  OfferVersions",
     "Returns,             GiveBack",
     "FileSoas,            OfferVersions SealPlan EnactPlan",

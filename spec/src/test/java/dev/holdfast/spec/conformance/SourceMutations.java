@@ -185,7 +185,7 @@ final class SourceMutations {
             "Head_teams",
             "a name of the files deleted directly",
             "Delete",
-            edit(LIMIT, "state.sources().have(update.before())", "false")),
+            edit(LIMIT, "state.sources().haveOnItsSide(update.before(), state.zones())", "false")),
         Mutation.in(
             "Head_teams",
             "a forgotten head kept",

@@ -215,7 +215,26 @@ public enum Feature {
   HIDDEN_PARENT_RECORDS(10),
 
   /// A health check can set the header `Host`.
-  HOST_HEADERS(10);
+  HOST_HEADERS(10),
+
+  /// Names share the judgement of a failover only if the same members of their pools are private.
+  PRIVATE_SHAPES(10),
+
+  /// Clients of a public CNAME target borrow no target that has a private address.
+  PRIVATE_TARGETS(10),
+
+  /// A revert spares a name to which a live record points.
+  SPARED_TARGETS(10),
+
+  /// A PTR record is not retired while the edit that removes its address is not live.
+  KEPT_POINTERS(10),
+
+  /// A stage of a rollout holds a new name only while a wildcard answers for it.
+  WHOLE_SUBTREES(10),
+
+  /// The records that a parent zone has within another zone can be orphans, except for the
+  /// delegation and its glue.
+  PARENT_ORPHANS(10);
 
   private final int format;
 

@@ -134,7 +134,14 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
 
   /// Whether a value of an A or AAAA record is a private address, such as 10.0.0.1.
   public static boolean isPrivate(RecordType type, Rdata value) {
-    return type.isAddress() && PRIVATE.stream().anyMatch(it -> it.holds(value));
+    if (type.isAddress()) {
+      for (Network range : PRIVATE) {
+        if (range.holds(value)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /// The network with a prefix of this length that holds `address`.

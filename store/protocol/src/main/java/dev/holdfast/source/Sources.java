@@ -5,6 +5,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,6 +83,22 @@ public record Sources(
       }
     }
     return found;
+  }
+
+  /// Like [#over], but for a name on a parent's side without the heads of the inner zones, whose
+  /// files have other records of the same name.
+  public List<SourceZone> onSideOf(NameState name, Zones zones) {
+    return name.owner().isOuterSide()
+        ? over(name).stream()
+            .filter(it -> zones.nameIn(name.owner().outerZone(), it.zone()).equals(it.zone()))
+            .toList()
+        : over(name);
+  }
+
+  /// Whether any head has the name on the side on which it is.
+  public boolean haveOnItsSide(NameState name, Zones zones) {
+    return onSideOf(name, zones).stream()
+        .anyMatch(it -> it.names().containsKey(name.owner().plain()));
   }
 
   /// Whether the name is in the head of any source.

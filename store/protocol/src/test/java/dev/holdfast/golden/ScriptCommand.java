@@ -362,7 +362,7 @@ final class ScriptCommand {
       case "A", "AAAA" -> Rdata.of(InetAddress.ofLiteral(value).getAddress());
       case "MX", "HTTPS", "SVCB" -> host(2, value);
       case "SRV" -> host(6, value);
-      case "CNAME", "DNAME", "NS" -> Rdata.of(DomainName.of(value).toWire());
+      case "CNAME", "DNAME", "NS", "PTR" -> Rdata.of(DomainName.of(value).toWire());
       default -> Rdata.of(value.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     };
   }

@@ -10,6 +10,7 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.sources.VersionOrder;
@@ -119,7 +120,7 @@ final class ScriptSources {
     String planner = words.getFirst();
     List<Command.Desired> entries = ScriptFiles.parse(parts[1]);
     Offer offer =
-        offer(words, parts[1].hashCode(), entries.stream().map(Command.Desired::owner).toList());
+        offer(words, parts[1].hashCode(), entries.stream().map(it -> it.owner().plain()).toList());
     List<Command.Desired> differing = entries.stream().filter(this::differs).toList();
     List<String> lines =
         new ArrayList<>(
@@ -302,12 +303,18 @@ final class ScriptSources {
   /// names.
   List<String> heads() {
     List<String> lines = new ArrayList<>();
-    for (Command.Retire retire : RetirementTransitions.due(store.state(), store.now())) {
-      if (store.accept(AnswerWriter.AUTHOR, retire).reply().outcome() instanceof Outcome.Retired it
-          && !it.names().isEmpty()) {
-        lines.add("retired " + it.names());
+    // The retirement of a host frees its PTR record in another zone.
+    int retirements;
+    do {
+      retirements = lines.size();
+      for (Command.Retire retire : RetirementTransitions.due(store.state(), store.now())) {
+        if (store.accept(AnswerWriter.AUTHOR, retire).reply().outcome()
+                instanceof Outcome.Retired it
+            && !it.names().isEmpty()) {
+          lines.add("retired " + it.names());
+        }
       }
-    }
+    } while (lines.size() > retirements);
     State state = store.state();
     assertThat(RetirementTransitions.due(state, store.now())).isEmpty();
     assertThat(state.zones().hosts()).isEqualTo(Zones.of(state.zones().byName()).hosts());
@@ -323,7 +330,9 @@ final class ScriptSources {
                   stored.head().progress().isMixed() ? ", mixed" : ""));
       lines.addAll(
           ScriptRetirement.fates(
-              List.copyOf(stored.marks().keySet()),
+              stored.marks().keySet().stream()
+                  .map(it -> ParentSide.meantBy(state, stored.zone(), it).owner())
+                  .toList(),
               OrphanScan.of(state, stored, new Change("", "", state.clock(), state.revision() + 1))
                   .fates()));
     }

@@ -190,7 +190,7 @@ final class StepText {
     try {
       return switch (set.type().toString()) {
         case "A", "AAAA" -> InetAddress.getByAddress(value.toBytes()).getHostAddress();
-        case "CNAME", "DNAME", "NS" -> DomainName.fromWire(value.toBytes()).toString();
+        case "CNAME", "DNAME", "NS", "PTR" -> DomainName.fromWire(value.toBytes()).toString();
         case "MX", "HTTPS", "SVCB" -> DomainName.fromWire(value.toBytes(), 2).toString();
         case "SRV" -> DomainName.fromWire(value.toBytes(), 6).toString();
         default -> new String(value.toBytes(), java.nio.charset.StandardCharsets.US_ASCII).trim();

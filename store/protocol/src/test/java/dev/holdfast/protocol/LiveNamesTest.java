@@ -37,21 +37,33 @@ class LiveNamesTest {
     assertThat(read(ZONE, Optional.empty(), 9))
         .isEqualTo(
             new LiveNames(
-                List.of(PLANNED), List.of(SUBMITTED), List.of(PUT), false, Optional.empty()));
+                List.of(PLANNED),
+                List.of(SUBMITTED),
+                List.of(PUT),
+                List.of(),
+                false,
+                Optional.empty()));
   }
 
   @Test
   void continuesAfterTheLastNameOfAPage() {
     assertThat(read(ZONE, Optional.of(PLANNED), 1))
         .isEqualTo(
-            new LiveNames(List.of(), List.of(SUBMITTED), List.of(), false, Optional.of(SUBMITTED)));
+            new LiveNames(
+                List.of(),
+                List.of(SUBMITTED),
+                List.of(),
+                List.of(),
+                false,
+                Optional.of(SUBMITTED)));
   }
 
   @Test
   void readsAPartOfAZone() {
     assertThat(read(SUBMITTED, Optional.empty(), 9))
         .isEqualTo(
-            new LiveNames(List.of(), List.of(SUBMITTED), List.of(), false, Optional.empty()));
+            new LiveNames(
+                List.of(), List.of(SUBMITTED), List.of(), List.of(), false, Optional.empty()));
   }
 
   @Test
@@ -70,7 +82,12 @@ class LiveNamesTest {
     assertThat(read(ZONE, Optional.empty(), 9))
         .isEqualTo(
             new LiveNames(
-                List.of(PLANNED, PUT), List.of(SUBMITTED), List.of(), true, Optional.empty()));
+                List.of(PLANNED, PUT),
+                List.of(SUBMITTED),
+                List.of(),
+                List.of(),
+                true,
+                Optional.empty()));
   }
 
   private LiveNames read(DomainName top, Optional<DomainName> after, int size) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,16 @@ final class ShapeInputsTest {
           "PooledSet.pools", "poolsOf returns them",
           "PooledSet.check", "it only decides the facts, which are in the shape",
           "Pool.name", "it is only shown to people");
+
+  /// The methods that are given an address and that [Shape] does not call, each with the reason why
+  /// it need not.
+  private static final Map<String, String> OF_ADDRESSES =
+      Map.of(
+          "Drains.holding", "it only decides the facts, which are in the shape",
+          "PooledSet.checkOf", "it only decides the facts, which are in the shape",
+          "Network.addressText", "a reason names only addresses that the shape has whole",
+          "Rdata.toBytes", "it reads the target of a CNAME, and a name with targets has no shape",
+          "RecordSet.of", "it wraps the target of a CNAME, and a name with targets has no shape");
 
   @Test
   void theShapeHasEveryComponentOfADefinitionAndAllThatTheRulesReadOfAName() throws Exception {
@@ -58,6 +69,29 @@ final class ShapeInputsTest {
         .containsExactlyInAnyOrderElementsOf(EXEMPT.keySet());
   }
 
+  /// A shape replaces each address by its place, so it must have whatever a rule finds inside one.
+  @Test
+  void theShapeHasAllThatTheRulesReadOfAnAddress() throws Exception {
+    Set<String> readers = new TreeSet<>();
+    for (Path rule : rules()) {
+      readers.addAll(calls(rule, ShapeInputsTest::readsAddress));
+    }
+    assertThat(readers).contains("Network.isPrivate");
+
+    readers.removeAll(calls(shapeFile()));
+
+    assertThat(readers)
+        .as("the methods that read an address for selection, and that Shape does not call")
+        .containsExactlyInAnyOrderElementsOf(OF_ADDRESSES.keySet());
+  }
+
+  private static boolean readsAddress(MethodRefEntry method) {
+    String owner = method.owner().asInternalName();
+    String parameters = method.type().stringValue().replaceAll("\\).*", "");
+    return owner.endsWith("/Rdata")
+        || (parameters.contains("/Rdata;") && !owner.contains("/protocol/selection/"));
+  }
+
   /// The classes of the package `selection`, except those that only resolve targets.
   private static List<Path> rules() throws IOException, URISyntaxException {
     try (Stream<Path> files = Files.list(shapeFile().getParent())) {
@@ -74,9 +108,14 @@ final class ShapeInputsTest {
 
   /// The methods that a compiled class calls, such as `Endpoint.removals`.
   private static Set<String> calls(Path classFile) throws IOException {
+    return calls(classFile, _ -> true);
+  }
+
+  private static Set<String> calls(Path classFile, Predicate<MethodRefEntry> isWanted)
+      throws IOException {
     Set<String> calls = new TreeSet<>();
     for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
-      if (entry instanceof MethodRefEntry method) {
+      if (entry instanceof MethodRefEntry method && isWanted.test(method)) {
         calls.add(method.owner().asInternalName().replaceAll(".*[/$]", "") + "." + method.name());
       }
     }

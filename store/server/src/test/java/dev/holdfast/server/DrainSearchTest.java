@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.protocol.state.Command;
@@ -69,7 +70,13 @@ class DrainSearchTest {
   }
 
   private static DrainScan survey(BareState store, Drain drain) {
-    return new DrainScan(new WaitingNames(), store.state(), store.now(), drain, ALL);
+    return new DrainScan(
+        new WaitingNames(),
+        store.state(),
+        store.now(),
+        drain,
+        ALL,
+        ZoneViews.single(() -> store.state().zones()));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.holdfast.chaos.simulation.judge.ForwardOnly;
 import dev.holdfast.chaos.simulation.judge.NeverEmpty;
 import dev.holdfast.chaos.simulation.judge.Promise;
 import dev.holdfast.chaos.simulation.single.Store;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
@@ -350,7 +351,12 @@ final class Judges {
 
   private DrainScan survey(Drain drain) {
     return new DrainScan(
-        waiting, store.state(), world.now(), drain, List.of(new Scope.WholeStore()));
+        waiting,
+        store.state(),
+        world.now(),
+        drain,
+        List.of(new Scope.WholeStore()),
+        ZoneViews.single(() -> store.state().zones()));
   }
 
   /// Judges a state in which no agent has anything left to do.

@@ -155,10 +155,20 @@ final class Run implements Scenario.Play<Situation> {
     operator.revertName(owner);
     agents.rest();
     if (!isEdited
+        && judges.view().names().values().stream().noneMatch(it -> pointsTo(it, owner))
         && !judges.view().at(Catalogue.WILDCARD).addresses().isEmpty()
         && !judges.view().at(owner).wanted().isEmpty()) {
       throw Property.PROGRESS.broken("a revert does not take a new name back", owner);
     }
+  }
+
+  /// A revert spares the target of a live record.
+  private static boolean pointsTo(View.Name name, DomainName target) {
+    return name.wanted().values().stream()
+        .anyMatch(stated ->
+            stated.values().contains(target.toString())
+                || stated instanceof Stated.Alias alias
+                    && alias.target().equals(target.toString()));
   }
 
   private void act() {

@@ -24,6 +24,7 @@ public final class Counterparts {
       case "Head" -> new HeadMachine(constants);
       case "Versions" -> new VersionsMachine(constants);
       case "Branches" -> new BranchesMachine(constants);
+      case "Pointers" -> new PointersMachine();
       case "Returns" -> new ReturnsMachine();
       case "FileSoas" -> new FileSoasMachine(constants);
       case "RollOut" -> new RollOutMachine(constants);

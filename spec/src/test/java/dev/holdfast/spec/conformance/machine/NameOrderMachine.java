@@ -1,5 +1,6 @@
 package dev.holdfast.spec.conformance.machine;
 
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
@@ -7,9 +8,12 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.spec.conformance.Counterpart;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +29,11 @@ final class NameOrderMachine implements Counterpart<Sender> {
           DomainName.of("www." + PARENT),
           "challenge",
           DomainName.of("_acme-challenge." + PARENT));
+
+  /// Only a plan that states definitions is staged at the names that a wildcard answers for.
+  private static final PlanOrigin SUBMITTED =
+      new PlanOrigin(
+          PlanOrigin.Source.OTHER, "", FilesVersion.UNKNOWN, false, true, Optional.empty());
 
   private final boolean delegates;
 
@@ -43,12 +52,17 @@ final class NameOrderMachine implements Counterpart<Sender> {
     return switch (action) {
       case "SealPlan" ->
           sender.withSealedPlan(
-              PlanOrigin.OTHER,
+              SUBMITTED,
               names(arguments)
                   .map(it -> new Command.Desired(OWNERS.get(it), contents(it)))
                   .toList());
       case "Freeze" ->
           sender.with(sender.freezeOrUnfreeze(OWNERS.get((String) arguments.getFirst())));
+      case "SetRollOutPolicy" ->
+          sender.with(
+              new Command.SetRollOutPolicy(
+                  Numbers.APEX,
+                  Optional.of(new RollOutPolicy(List.of(1, 100), Sender.TICK, Gate.APPROVAL))));
       case "EnactPlan" -> {
         long plan =
             sender

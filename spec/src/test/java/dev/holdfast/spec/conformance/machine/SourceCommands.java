@@ -37,12 +37,12 @@ final class SourceCommands {
 
   /// The offer of a caller that remembers nothing, and whose commits form one line.
   static Offer offer(State state, String source, int version, Offer.Move move) {
+    return offer(state, source, Numbers.APEX, version, move);
+  }
+
+  static Offer offer(State state, String source, DomainName zone, int version, Offer.Move move) {
     long head =
-        state
-            .sources()
-            .find(source, Numbers.APEX)
-            .map(it -> it.head().version().digest())
-            .orElse(0L);
+        state.sources().find(source, zone).map(it -> it.head().version().digest()).orElse(0L);
     Checkout.Ancestry ancestry = version > head ? Checkout.Ancestry.AFTER : Checkout.Ancestry.APART;
     return new Offer(
         source,
@@ -50,8 +50,7 @@ final class SourceCommands {
         state.revision(),
         commit(version),
         List.of(),
-        List.of(
-            new Offer.OfZone(Numbers.APEX, version, false, ancestry, false, Optional.of(move))));
+        List.of(new Offer.OfZone(zone, version, false, ancestry, false, Optional.of(move))));
   }
 
   static Command open(int version) {

@@ -48,14 +48,21 @@ record OrphanedNames(List<OrphanList> lists, List<String> undecided, List<String
       Predicate<String> isMissing = name -> lacks(files, zone, DomainName.of(name));
       List<String> planned = new ArrayList<>();
       List<String> submitted = new ArrayList<>();
+      List<String> onParentSide = new ArrayList<>();
       var request = ListLiveNamesRequest.newBuilder().setZone(zone.toString()).setRead(read);
       do {
         ListLiveNamesResponse page = client.retirements().liveNames(request.build());
         page.getPlannedList().stream().filter(isMissing).forEach(planned::add);
         page.getSubmittedList().stream().filter(isMissing).forEach(submitted::add);
         fill(all.others, page.getOthersList().stream().filter(isMissing));
+        page.getOnParentSideList().stream()
+            .filter(name -> !isInFileOf(files, zone, DomainName.of(name)))
+            .forEach(onParentSide::add);
         request.setAfter(page.getLast());
       } while (!request.getAfter().isEmpty());
+      if (source.membership().isPresent()) {
+        planned.addAll(onParentSide);
+      }
       OrphanList empty =
           OrphanList.newBuilder()
               .setZone(zone.toString())
@@ -91,6 +98,12 @@ record OrphanedNames(List<OrphanList> lists, List<String> undecided, List<String
     return !files.mentions(owner)
         && !(owner.isBelow(zone) && files.mentions(owner.in(zone)))
         && Delegation.zoneOf(owner, files).equals(Optional.of(zone));
+  }
+
+  /// The file of the inner zone may have a name of its own that is spelt the same.
+  private static boolean isInFileOf(PlannedContents files, DomainName zone, DomainName owner) {
+    return files.mentions(owner.in(zone))
+        || (files.mentions(owner) && Delegation.zoneOf(owner, files).equals(Optional.of(zone)));
   }
 
   /// The names of the head, and those that have left it. The order of the two reads finds a name

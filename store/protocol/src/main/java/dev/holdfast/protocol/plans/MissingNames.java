@@ -9,6 +9,7 @@ import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.OrphanScan.Fate;
 import dev.holdfast.protocol.sources.OrphanScan.Reason;
+import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
@@ -148,7 +149,7 @@ public final class MissingNames {
       found.putAll(byVotes(state, list));
     }
     for (DomainName owner : list.names()) {
-      NameState name = state.zones().at(owner);
+      NameState name = ParentSide.meantBy(state, list.zone(), owner);
       if (found.containsKey(owner)
           || !OrphanScan.canBeOrphan(name)
           || stored.filter(it -> it.hasOrHad(owner)).isPresent()) {
@@ -186,7 +187,10 @@ public final class MissingNames {
             .filter(stored::hasOrHad)
             .collect(
                 Collectors.partitioningBy(owner ->
-                    state.sources().over(state.zones().at(owner)).stream()
+                    state
+                        .sources()
+                        .onSideOf(ParentSide.meantBy(state, list.zone(), owner), state.zones())
+                        .stream()
                         .anyMatch(it -> it != stored && it.names().containsKey(owner))));
     boolean hasMore =
         shared.get(false).size() > Orphans.MAX_LISTED || (isSourceStated && list.unlisted() > 0);

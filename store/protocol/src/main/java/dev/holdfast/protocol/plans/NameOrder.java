@@ -7,6 +7,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
 ///    name with an address is held, the enactment adds no other name to its subtree.
 ///
 /// No two names may wait for each other. Rule 1 only points upwards. Rule 2 only follows refusals
-/// that no other name of the subtree could end, so it ignores the stages of a rollout.
+/// that no other name of the subtree could end, so it ignores the stages of a rollout. A stage
+/// instead takes a new subtree whole, which is a rule of `StageLimit`.
 public final class NameOrder {
 
   private final State state;
@@ -88,7 +90,7 @@ public final class NameOrder {
     }
     return heldSubtrees.isEmpty()
         ? List.of()
-        : subtreeOf(name)
+        : NewNames.subtreeOf(name)
             .map(heldSubtrees::get)
             .<Refusal>map(held -> new Refusal.WouldHideWildcard(name.owner(), held))
             .stream()
@@ -125,22 +127,8 @@ public final class NameOrder {
     }
     // If an alias leads below the parent, never-empty refuses the parent until that target exists.
     return !next.isEmpty()
-        && subtreeOf(parent).isPresent()
+        && NewNames.subtreeOf(parent).isPresent()
         && !state.zones().aliases().leadBelow(parent.owner());
-  }
-
-  /// The top of the subtree that begins to exist with `name`, which RFC 5155 calls the next closer
-  /// name; empty if no wildcard answers for `name`.
-  public static Optional<DomainName> subtreeOf(NameState name) {
-    Zone zone = name.zone().orElseThrow();
-    for (int labels = zone.name().labelCount() + 1; labels <= name.owner().labelCount(); labels++) {
-      DomainName top = name.owner().ancestor(labels);
-      if (!zone.exists(top)) {
-        DomainName wildcard = name.owner().ancestor(labels - 1).wildcard();
-        return zone.contents(wildcard).isEmpty() ? Optional.empty() : Optional.of(top);
-      }
-    }
-    return Optional.empty();
   }
 
   /// Records the held names of an attempt, and returns whether the attempt has hidden a wildcard
@@ -152,7 +140,7 @@ public final class NameOrder {
     for (Refusal refusal : attempt.ofEndpoints()) {
       Optional<NameState> name =
           refusal.endpoint().filter(_ -> isHold(refusal, found)).map(names::at).filter(this::isNew);
-      Optional<DomainName> top = name.flatMap(NameOrder::subtreeOf);
+      Optional<DomainName> top = name.flatMap(NewNames::subtreeOf);
       if (top.isPresent() && !leadsInto(name.get().owner(), top.get())) {
         subtrees.put(name.get().owner(), top.get());
         found.computeIfAbsent(name.get().owner(), _ -> new ArrayList<>()).add(refusal);

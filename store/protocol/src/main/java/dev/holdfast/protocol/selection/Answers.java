@@ -40,7 +40,7 @@ public final class Answers {
   }
 
   private final boolean hasVerdicts;
-  private final boolean keepsPrivate;
+  private final PrivateValues privateValues;
   private final Facts facts;
   private final AliasLookup lookup;
 
@@ -49,7 +49,7 @@ public final class Answers {
 
   public Answers(State state) {
     this.hasVerdicts = state.has(Feature.VERDICTS);
-    this.keepsPrivate = state.has(Feature.PRIVATE_ADDRESSES);
+    this.privateValues = new PrivateValues(state);
     this.facts = new Facts(state);
     this.lookup = new AliasLookup(state, facts);
   }
@@ -162,7 +162,7 @@ public final class Answers {
         choices.add(new NameCondition.Choice(set.type(), 0, SelectionStep.NO_VERDICT, false));
       } else {
         Selection.Result selected =
-            new Selection(previous, hasVerdicts, keepsPrivate)
+            new Selection(previous, hasVerdicts, privateValues.of(set.type()))
                 .select(new Backends(set, ofSet, isTrusted, Fact.Drained.NO));
         put(set.type(), selected.answer());
         choices.addAll(selected.choices());

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.selection;
 
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.wanted.Fact;
@@ -22,24 +23,24 @@ public final class Selection {
 
   private final Optional<RecordSet> previous;
   private final boolean hasVerdicts;
-  private final boolean keepsPrivate;
+  private final Predicate<Rdata> isPrivate;
 
   /// @param hasVerdicts whether the format has stored verdicts
-  /// @param keepsPrivate whether the format keeps private addresses from public rules
-  Selection(Optional<RecordSet> previous, boolean hasVerdicts, boolean keepsPrivate) {
+  /// @param isPrivate the values that must be kept from the clients of public pools
+  Selection(Optional<RecordSet> previous, boolean hasVerdicts, Predicate<Rdata> isPrivate) {
     this.previous = previous;
     this.hasVerdicts = hasVerdicts;
-    this.keepsPrivate = keepsPrivate;
+    this.isPrivate = isPrivate;
   }
 
   /// The answer under assumed facts; empty if the record fails closed. [Backends] describes the
-  /// arguments.
+  /// arguments. Without a store, every target of a CNAME counts as public.
   public static Optional<RecordSet> of(
       PooledSet set,
       Map<Rdata, Fact> facts,
       Optional<RecordSet> previous,
       Predicate<Rdata> isTrusted) {
-    return new Selection(previous, true, true)
+    return new Selection(previous, true, value -> Network.isPrivate(set.type(), value))
         .select(new Backends(set, facts, isTrusted, Fact.Drained.NO))
         .answer();
   }
@@ -109,7 +110,7 @@ public final class Selection {
   }
 
   private Steps.Chosen steps(Backends backends, int variant) {
-    return new Steps(backends, variant, previous, hasVerdicts, keepsPrivate).select();
+    return new Steps(backends, variant, previous, hasVerdicts, isPrivate).select();
   }
 
   private static boolean has(Steps.Chosen chosen, Predicate<Rdata> test) {

@@ -1,5 +1,8 @@
 package dev.holdfast.protocol.selection;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -16,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// All that decides the next answer of a name with pools of addresses, except which addresses are
-/// healthy and answered. No rule reads more of those than their places.
+/// healthy and answered. No rule reads more of those than their places, and whether they are
+/// private.
 ///
 /// The many names of a shared backend mostly have the same shape. The ordinary rules judge the
 /// first of them, and the others take its result with their own addresses. `ShapeInputsTest` fails
@@ -48,7 +52,7 @@ public final class Shape {
 
   /// Empty if the name has targets, too many addresses, or a family without pools or without an
   /// answer.
-  public static Optional<Shape> of(NameState name, Facts facts) {
+  public static Optional<Shape> of(NameState name, Facts facts, State state) {
     Definition definition = name.definition();
     RecordSets contents = name.contents();
     int families = (contents.has(RecordType.A) ? 1 : 0) + (contents.has(RecordType.AAAA) ? 1 : 0);
@@ -60,6 +64,9 @@ public final class Shape {
       int first = shape.addresses.size();
       Optional<RecordSet> answer = contents.find(set.type());
       shape.addPools(set);
+      if (!set.rules().isEmpty() && state.has(Feature.PRIVATE_SHAPES)) {
+        shape.addPrivacy(set.type(), first);
+      }
       answer.ifPresent(shape::addAnswer);
       if (answer.isEmpty() || shape.addresses.size() > MAX_ADDRESSES) {
         return Optional.empty();
@@ -91,6 +98,13 @@ public final class Shape {
         parts, Mark.OWN_VALUES, set.lastResort().ttlSeconds(), set.lastResort().weights());
     for (Rdata address : set.lastResort().rdata()) {
       add(address);
+    }
+  }
+
+  /// It decides which pools the clients of another rule may borrow.
+  private void addPrivacy(RecordType type, int first) {
+    for (Rdata address : addresses.subList(first, addresses.size())) {
+      parts.add(Network.isPrivate(type, address));
     }
   }
 

@@ -12,7 +12,6 @@ import static dev.holdfast.wanted.SelectionStep.OTHER_POOL;
 import static dev.holdfast.wanted.SelectionStep.OWN_VALUES;
 import static dev.holdfast.wanted.SelectionStep.POOLS_OUT_OF_USE;
 
-import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.wanted.FailurePolicy.Action;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Takes the steps of [SelectionStep] for the clients of one variant.
 final class Steps {
@@ -37,16 +37,16 @@ final class Steps {
   private final List<Pool> own;
   private final Optional<RecordSet> previous;
   private final boolean hasVerdicts;
-  private final boolean keepsPrivate;
+  private final Predicate<Rdata> isPrivate;
 
   /// @param hasVerdicts whether the format has stored verdicts
-  /// @param keepsPrivate whether the format keeps private addresses from public rules
+  /// @param isPrivate the values that must be kept from the clients of public pools
   Steps(
       Backends backends,
       int variant,
       Optional<RecordSet> previous,
       boolean hasVerdicts,
-      boolean keepsPrivate) {
+      Predicate<Rdata> isPrivate) {
     this.backends = backends;
     this.set = backends.set();
     this.policy = set.policy().action();
@@ -54,7 +54,7 @@ final class Steps {
     this.own = set.poolsOf(variant);
     this.previous = previous;
     this.hasVerdicts = hasVerdicts;
-    this.keepsPrivate = keepsPrivate;
+    this.isPrivate = isPrivate;
   }
 
   /// The list in `docs/explanations/failover.md`.
@@ -123,13 +123,13 @@ final class Steps {
   /// The pools of all rules that may answer these clients. Clients whose own pools are public get
   /// no private address: they could not reach it, and split-horizon must not reveal it.
   private List<Pool> borrowable() {
-    return keepsPrivate && own.stream().noneMatch(this::hasPrivateAddress)
+    return own.stream().noneMatch(this::hasPrivateAddress)
         ? set.allPools().stream().filter(pool -> !hasPrivateAddress(pool)).toList()
         : set.allPools();
   }
 
   private boolean hasPrivateAddress(Pool pool) {
-    return pool.members().stream().anyMatch(it -> Network.isPrivate(set.type(), it.value()));
+    return pool.members().stream().anyMatch(it -> isPrivate.test(it.value()));
   }
 
   private Optional<RecordSet> keepLast() {

@@ -472,7 +472,8 @@ public final class HeadMoves {
         SourceZone own = sources.find(stored.source(), stored.zone()).orElseThrow();
         sources = sources.with(own.withRolledBack(own.rolledBack().plus(owner, change.revision())));
       }
-      for (SourceZone other : sources.over(name)) {
+      NameState meant = ParentSide.meantBy(state, stored.zone(), name);
+      for (SourceZone other : sources.onSideOf(meant, state.zones())) {
         if (other.marks().containsKey(owner)) {
           sources = sources.with(other.withMarks(other.marks().minus(owner)));
         }

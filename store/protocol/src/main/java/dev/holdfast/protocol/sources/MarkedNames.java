@@ -3,17 +3,20 @@ package dev.holdfast.protocol.sources;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.sources.OrphanScan.Fate;
 import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NameReferences;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.VersionComparison;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,11 +39,26 @@ final class MarkedNames {
   private final List<NameState> orphans;
 
   /// How many orphans are in no files at all, and how many of these are under each permission.
-  private final int missing;
+  private record Missing(int names, Map<DomainName, Long> byPermission) {
+    static Missing of(List<NameState> inNoFiles) {
+      return new Missing(
+          inNoFiles.size(),
+          inNoFiles.stream()
+              .flatMap(name -> permissionAt(name).stream())
+              .collect(Collectors.groupingBy(Retirement::suffix, Collectors.counting())));
+    }
+  }
 
-  private final Map<DomainName, Long> byPermission;
+  private final Missing all;
+
+  /// A zone that is split off leaves its former names on the parent's side. They must not stop the
+  /// retirement of the parent's own names.
+  private final Missing own;
 
   private final Set<DomainName> reverted;
+
+  /// Whether each head of this source is not fully applied, by its zone.
+  private final Map<DomainName, Boolean> heldHeads = new TreeMap<>();
 
   MarkedNames(State state, SourceZone stored, boolean areFilesEmpty, boolean isLive) {
     this.state = state;
@@ -50,22 +68,21 @@ final class MarkedNames {
     this.orphans =
         stored.marks().keySet().stream()
             .limit(Orphans.MAX_LISTED)
-            .map(state.zones()::at)
-            .filter(name -> isOrphan(stored, name))
+            .map(owner -> ParentSide.meantBy(state, stored.zone(), owner))
+            .filter(name -> isOrphan(state, stored, name))
             .toList();
     List<NameState> inNoFiles =
-        orphans.stream().filter(name -> !state.sources().have(name)).toList();
-    this.missing = inNoFiles.size();
-    this.byPermission =
-        inNoFiles.stream()
-            .flatMap(name -> name.zone().orElseThrow().retirementAt(name.owner()).stream())
-            .collect(Collectors.groupingBy(Retirement::suffix, Collectors.counting()));
+        orphans.stream()
+            .filter(name -> !state.sources().haveOnItsSide(name, state.zones()))
+            .toList();
+    this.all = Missing.of(inNoFiles);
+    this.own = Missing.of(inNoFiles.stream().filter(it -> !it.owner().isOuterSide()).toList());
     Set<DomainName> found =
         mayBeTruncated ? Set.of() : new RevertedNames(state, stored).among(inNoFiles);
     // Files that also lack half of the zone's older names are truncated, and not reverted.
     this.reverted =
         found.isEmpty()
-                || 2 * (missing - found.size())
+                || 2 * (own.names() - found.size())
                     >= orphans.getFirst().zone().orElseThrow().answering()
             ? Set.of()
             : found;
@@ -76,8 +93,13 @@ final class MarkedNames {
     return reverted;
   }
 
-  static boolean isOrphan(SourceZone stored, NameState name) {
-    return OrphanScan.canBeOrphan(name) && stored.zone().isWithin(name.zone().orElseThrow().name());
+  static boolean isOrphan(State state, SourceZone stored, NameState name) {
+    return (OrphanScan.canBeOrphan(name) || ParentSide.canBeOrphan(name, state.zones()))
+        && stored.zone().isWithin(name.zone().orElseThrow().name());
+  }
+
+  private static Optional<Retirement> permissionAt(NameState name) {
+    return name.zone().orElseThrow().retirementAt(name.owner().plain());
   }
 
   SortedMap<DomainName, Fate> fates() {
@@ -95,8 +117,8 @@ final class MarkedNames {
 
   private Optional<Reason> reasonToKeep(NameState name) {
     Zone zone = name.zone().orElseThrow();
-    Optional<Retirement> permission = zone.retirementAt(name.owner());
-    if (state.sources().have(name)) {
+    Optional<Retirement> permission = permissionAt(name);
+    if (state.sources().haveOnItsSide(name, state.zones())) {
       return Optional.of(Reason.OTHER_SOURCE);
     }
     if (reverted.contains(name.owner())) {
@@ -105,17 +127,18 @@ final class MarkedNames {
     if (permission.isEmpty()) {
       return Optional.of(Reason.NO_PERMISSION);
     }
+    Missing missing = name.owner().isOuterSide() ? all : own;
     // Half of a zone is too much for any budget, because a small zone could otherwise vanish as a
     // whole.
     if (mayBeTruncated
-        || byPermission.get(permission.get().suffix()) > permission.get().terms().budget()
-        || 2 * missing >= zone.answering()) {
+        || missing.byPermission().get(permission.get().suffix()) > permission.get().terms().budget()
+        || 2 * missing.names() >= zone.answering()) {
       return Optional.of(Reason.TOO_MANY);
     }
     if (name.provenance() instanceof Provenance.ByHand) {
       return Optional.of(Reason.CHANGED_BY_HAND);
     }
-    return stored.marks().get(name.owner()).isDisputed()
+    return stored.marks().get(name.owner().plain()).isDisputed()
         ? Optional.of(Reason.DISPUTED)
         : Optional.empty();
   }
@@ -134,6 +157,11 @@ final class MarkedNames {
                 it -> it.hasOrHad(name.owner()) && HeadLiveness.obstacle(state, it).isPresent())) {
       return Optional.of(Reason.HEAD_NOT_LIVE);
     }
+    if (state.has(Feature.KEPT_POINTERS)
+        && NameReferences.to(name, state.zones(), Set.of(Reference.Kind.ADDRESS))
+            .anyMatch(it -> awaitsEdit(state.zones().at(it.owner())))) {
+      return Optional.of(Reason.ADDRESS_LIVE);
+    }
     boolean mayBeWanted =
         others(name).anyMatch(it -> it.extent() == Extent.NAMES_MISSING)
             || state.planners().byKey().entrySet().stream()
@@ -141,8 +169,28 @@ final class MarkedNames {
     return mayBeWanted ? Optional.of(Reason.FILES_UNKNOWN) : Optional.empty();
   }
 
+  /// Whether the files of this source may want something else at a host than it has. A planner
+  /// derives PTR records from the files, and not from what is live. If the host is as the files
+  /// say, its PTR record was removed on purpose.
+  private boolean awaitsEdit(NameState host) {
+    return state.sources().over(host).stream()
+        .filter(it -> it.source().equals(stored.source()) && it.extent() != Extent.NO_FILES)
+        .filter(it -> it.hasOrHad(host.owner()))
+        .anyMatch(it -> isHeld(it) || awaitsRetirement(host));
+  }
+
+  private boolean isHeld(SourceZone head) {
+    return heldHeads.computeIfAbsent(
+        head.zone(), _ -> HeadLiveness.obstacle(state, head).isPresent());
+  }
+
+  private boolean awaitsRetirement(NameState host) {
+    return !state.sources().have(host)
+        && host.zone().orElseThrow().retirementAt(host.owner()).isPresent();
+  }
+
   private Stream<SourceZone> others(NameState name) {
-    return state.sources().over(name).stream()
+    return state.sources().onSideOf(name, state.zones()).stream()
         .filter(it -> !it.source().equals(stored.source()) || !it.zone().equals(stored.zone()));
   }
 
@@ -174,17 +222,17 @@ final class MarkedNames {
   /// it will delete.
   private Instant dueAt(NameState name) {
     if (reverted.contains(name.owner())) {
-      return stored.marks().get(name.owner()).at();
+      return stored.marks().get(name.owner().plain()).at();
     }
-    Retirement permission = name.zone().orElseThrow().retirementAt(name.owner()).orElseThrow();
+    Retirement permission = permissionAt(name).orElseThrow();
     Stream<Instant> starts =
         Stream.concat(Stream.of(stored), others(name))
-            .filter(it -> it.marks().containsKey(name.owner()))
+            .filter(it -> it.marks().containsKey(name.owner().plain()))
             .map(it ->
                 state
                     .clock()
                     .minus(it.head().progress().liveTime(state.clock()))
-                    .plus(it.marks().get(name.owner()).liveTime()));
+                    .plus(it.marks().get(name.owner().plain()).liveTime()));
     return Stream.concat(
             starts,
             Stream.of(permission.by().at(), name.endpoint().orElseThrow().lastEdit().change().at()))

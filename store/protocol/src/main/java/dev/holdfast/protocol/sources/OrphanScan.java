@@ -74,7 +74,9 @@ public final class OrphanScan {
     /// Only a preview is asked about a name that no source ever had.
     NO_SOURCE,
     /// Another orphan that stays would keep a wildcard from answering for the name.
-    HIDDEN_WILDCARD
+    HIDDEN_WILDCARD,
+    /// The name has the PTR record of a live address, and the edit that removes it is not live.
+    ADDRESS_LIVE
   }
 
   private final SortedMap<DomainName, Fate> fates;
@@ -155,12 +157,17 @@ public final class OrphanScan {
     return deletion;
   }
 
-  /// A name that somebody has created or restored after its retirement belongs to that person.
+  /// [ParentSide] has the rule for the names that a zone has within another zone.
   public static boolean canBeOrphan(NameState name) {
     return !name.wanted().isEmpty()
         && !name.owner().isOuterSide()
         && !name.owner().equals(name.zone().orElseThrow().name())
-        && !(name.provenance() instanceof Provenance.ByHand edit && edit.wanted().isEmpty());
+        && !belongsToPerson(name);
+  }
+
+  /// A name that somebody has created or restored after its retirement belongs to that person.
+  static boolean belongsToPerson(NameState name) {
+    return name.provenance() instanceof Provenance.ByHand edit && edit.wanted().isEmpty();
   }
 
   /// Tries the deletion of the due names. One command has one writer, so reverted names go first,
@@ -210,7 +217,10 @@ public final class OrphanScan {
     LiveWriter live =
         new LiveWriter(
             drawn, writer, drawn.lastGeneration(), Command.Mode.ATOMIC, OverrideUse.none(), change);
-    names.forEach(owner -> live.write(drawn.zones().at(owner), new Edit(Wanted.NONE)));
+    for (DomainName owner : names) {
+      NameState name = drawn.zones().at(owner);
+      live.write(name, new Edit(Wanted.of(ParentSide.kept(name, drawn.zones()))));
+    }
     return live.conclude();
   }
 
@@ -235,6 +245,9 @@ public final class OrphanScan {
 
   /// The nearest name at or above `owner` that stands beside a wildcard which is no orphan.
   private Optional<DomainName> branchBelowWildcard(State state, DomainName owner) {
+    if (owner.isOuterSide()) {
+      return Optional.empty();
+    }
     Zone zone = state.zones().enclosing(owner).orElseThrow();
     for (int labels = owner.labelCount(); labels > zone.name().labelCount(); labels--) {
       DomainName wildcard = owner.ancestor(labels - 1).wildcard();

@@ -89,17 +89,24 @@ public final class RetirementTransitions {
     State after = scan.deletion().get().state();
     List<DomainName> retired =
         scan.fates().keySet().stream()
-            .filter(owner -> after.zones().at(owner).wanted().isEmpty())
+            .filter(owner -> !MarkedNames.isOrphan(after, stored, after.zones().at(owner)))
             .toList();
     Sources sources =
-        after.sources().with(after.sources().byName().get(stored.source()).retiring(retired));
+        after
+            .sources()
+            .with(
+                after
+                    .sources()
+                    .byName()
+                    .get(stored.source())
+                    .retiring(retired.stream().map(DomainName::plain).toList()));
     for (DomainName owner : retired) {
       // A plan that is being written may lack the name because it was live. The move refuses that
       // plan, and its planner compares again.
-      for (SourceZone over : sources.over(after.zones().at(owner))) {
+      for (SourceZone over : sources.onSideOf(after.zones().at(owner), after.zones())) {
         sources =
             sources.with(
-                over.withMarks(over.marks().minus(owner))
+                over.withMarks(over.marks().minus(owner.plain()))
                     .with(over.head().moved(change.revision(), 0), change));
       }
     }
@@ -115,8 +122,13 @@ public final class RetirementTransitions {
     SortedTable<DomainName, SourceZone.Mark> marks = stored.marks();
     int kept = 0;
     for (DomainName owner : stored.marks().keySet()) {
-      NameState name = state.zones().at(owner);
-      if (!MarkedNames.isOrphan(stored, name) || state.sources().have(name)) {
+      NameState name = ParentSide.meantBy(state, stored.zone(), owner);
+      // A large zone that is split off would otherwise make the files look truncated for good.
+      boolean isCrowdedOut =
+          name.owner().isOuterSide() && stored.marks().size() > Orphans.MAX_LISTED;
+      if (isCrowdedOut
+          || !MarkedNames.isOrphan(state, stored, name)
+          || state.sources().haveOnItsSide(name, state.zones())) {
         marks = marks.minus(owner);
       } else if (++kept > Orphans.MAX_LISTED) {
         break;

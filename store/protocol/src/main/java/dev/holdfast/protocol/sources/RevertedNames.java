@@ -9,11 +9,13 @@ import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.NameReferences;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Zones;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
 /// 3. A wildcard gives the name an address afterwards. That wildcard is older than the name, and
 ///    has not left the files itself. Otherwise a new zone's file that is cut off after its first
 ///    entry, which is often the wildcard, would lose all other names at once.
+/// 4. No live record points to the name. An MX record would otherwise send mail to the wildcard.
 record RevertedNames(State state, SourceZone stored) {
 
   private static final Duration MAX_AGE = Duration.ofHours(1);
@@ -60,8 +63,11 @@ record RevertedNames(State state, SourceZone stored) {
         if (names.size() == tried) {
           return Set.of();
         }
-      } else if (!names.removeIf(owner -> !fallsToWildcard(owner, written.state().zones()))) {
-        break;
+      } else {
+        Zones after = written.state().zones();
+        if (!names.removeIf(owner -> !fallsToWildcard(owner, after) || isTarget(owner, after))) {
+          break;
+        }
       }
     }
     return names;
@@ -70,6 +76,7 @@ record RevertedNames(State state, SourceZone stored) {
   private boolean isNew(NameState name) {
     Change last = name.endpoint().orElseThrow().lastEdit().change();
     return last.at().plus(MAX_AGE).isAfter(state.clock())
+        && !name.owner().isOuterSide()
         && name.provenance() instanceof Provenance.Planned
         && isOfSource(last)
         && NewNames.isAdded(name, last.generation())
@@ -93,6 +100,13 @@ record RevertedNames(State state, SourceZone stored) {
         .filter(wildcard -> existedBefore(wildcard.endpoint().orElseThrow(), creation))
         .filter(wildcard -> !hasLeftFiles(wildcard))
         .isPresent();
+  }
+
+  private boolean isTarget(DomainName owner, Zones after) {
+    return state.has(Feature.SPARED_TARGETS)
+        && NameReferences.to(state.zones().at(owner), after, Reference.Kind.DEPENDENT)
+            .findAny()
+            .isPresent();
   }
 
   private static boolean hasAddress(Zones zones, NameState name) {

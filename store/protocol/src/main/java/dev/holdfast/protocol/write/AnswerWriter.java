@@ -218,7 +218,7 @@ public final class AnswerWriter {
     }
     Optional<Shape> shape =
         seen.add(name.definition()) && !isFrozen(name)
-            ? Shape.of(name, answers.facts())
+            ? Shape.of(name, answers.facts(), state)
             : Optional.empty();
     Optional<Judgement> alike =
         shape.map(models::get).flatMap(model -> like(model, name, shape.orElseThrow()));

@@ -29,6 +29,22 @@ public final class NameReferences {
   /// @param name with its records, as it stands before a deletion
   /// @param zones may already lack the name, and the names that are deleted with it
   public static Stream<Reference> to(NameState name, Zones zones, Set<Kind> kinds) {
+    return name.owner().isOuterSide()
+        ? toParentSide(name, zones, kinds)
+        : toName(name, zones, kinds);
+  }
+
+  /// Outsiders follow the records of other zones to the parent's side of a private zone. An ALIAS
+  /// and the records of the inner zone lead to the inner side.
+  private static Stream<Reference> toParentSide(NameState name, Zones zones, Set<Kind> kinds) {
+    DomainName owner = name.owner().plain();
+    DomainName inner = zones.enclosing(owner).orElseThrow().name();
+    return toName(new NameState(owner, name.zone(), name.endpoint()), zones, kinds)
+        .filter(it -> it.kind() != Kind.ALIAS && !it.zone().equals(inner))
+        .filter(it -> owner.isWildcard() || it.target().equals(owner));
+  }
+
+  private static Stream<Reference> toName(NameState name, Zones zones, Set<Kind> kinds) {
     return Arrays.stream(Kind.values())
         .filter(kinds::contains)
         .flatMap(kind ->
@@ -46,6 +62,7 @@ public final class NameReferences {
   /// @param zones with the name
   public static boolean reaches(Reference reference, NameState name, Zones zones) {
     return !name.owner().isWildcard()
+        || name.owner().isOuterSide()
         || AliasResolver.answering(zones, reference.target())
             .filter(it -> it.owner().equals(name.owner()))
             .isPresent();

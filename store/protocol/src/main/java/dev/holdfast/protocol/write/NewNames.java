@@ -18,13 +18,16 @@ public final class NewNames {
   ///
   /// @param plan the generation that adds it. Other names that this plan adds do not count
   static boolean changesAnswers(NameState name, Wanted next, long plan) {
-    return wildcardOver(name, plan).isPresent()
-        || !name.owner().isOuterSide()
-            && (next.has(RecordType.NS) || next.has(RecordType.DNAME))
-            && name.zone()
-                .orElseThrow()
-                .answeringBelow(name.owner())
-                .anyMatch(it -> isOlder(name.zone().get().at(it), plan));
+    return wildcardOver(name, plan).isPresent() || hidesOlderNames(name, next, plan);
+  }
+
+  static boolean hidesOlderNames(NameState name, Wanted next, long plan) {
+    return !name.owner().isOuterSide()
+        && (next.has(RecordType.NS) || next.has(RecordType.DNAME))
+        && name.zone()
+            .orElseThrow()
+            .answeringBelow(name.owner())
+            .anyMatch(it -> isOlder(name.zone().get().at(it), plan));
   }
 
   /// The records of the wildcard that would answer for the name if it did not exist.
@@ -50,6 +53,20 @@ public final class NewNames {
       }
       if (exists.test(zone.at(above))) {
         break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// The top of the subtree that begins to exist with `name`, which RFC 5155 calls the next closer
+  /// name; empty if no wildcard answers for `name`.
+  public static Optional<DomainName> subtreeOf(NameState name) {
+    Zone zone = name.zone().orElseThrow();
+    for (int labels = zone.name().labelCount() + 1; labels <= name.owner().labelCount(); labels++) {
+      DomainName top = name.owner().ancestor(labels);
+      if (!zone.exists(top)) {
+        DomainName wildcard = name.owner().ancestor(labels - 1).wildcard();
+        return zone.contents(wildcard).isEmpty() ? Optional.empty() : Optional.of(top);
       }
     }
     return Optional.empty();

@@ -55,7 +55,7 @@ final class RetirementLimit {
               .ifPresent(permission -> {
                 if (isTarget(update, draft.zones())) {
                   refusals.add(new Refusal.StillATarget(update.owner()));
-                } else if (state.sources().have(update.before())) {
+                } else if (state.sources().haveOnItsSide(update.before(), state.zones())) {
                   refusals.add(new Refusal.StillInFiles(update.owner()));
                 } else if (isOfOrphans
                     && state.has(Feature.SOURCES)
@@ -102,8 +102,12 @@ final class RetirementLimit {
         : Optional.empty();
   }
 
-  /// Empty unless the update takes the name's last answer.
-  private static Optional<Retirement> permissionFor(EndpointUpdate update) {
+  /// Empty unless the update takes the name's last answer, or retires an orphan on a parent's side,
+  /// where a delegation may stay.
+  private Optional<Retirement> permissionFor(EndpointUpdate update) {
+    if (update.owner().isOuterSide() && writer instanceof Writer.Retiring) {
+      return update.zone().retirementAt(update.owner().plain());
+    }
     return update
         .zone()
         .retirementAt(update.owner())

@@ -19,9 +19,11 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -31,6 +33,10 @@ import java.util.function.Function;
 ///
 /// Only plans and imports are staged. A direct write and a change that an override permits pass at
 /// once, and an abort does not undo them.
+///
+/// A stage takes a new subtree whole, even if it then changes more names than it has room for. The
+/// first name of a subtree hides the wildcard from all others, which would have no address until
+/// the next stage. `NameOrder.tla` specifies this.
 final class StageLimit {
 
   /// The writes of the command in one zone.
@@ -49,6 +55,12 @@ final class StageLimit {
   private final Writer writer;
   private final SortedMap<DomainName, Writes> byZone = new TreeMap<>();
 
+  /// The tops of the subtrees from which the command's writes hide a wildcard.
+  private final Set<DomainName> begun = new HashSet<>();
+
+  /// The names that pass a full stage, because they have lost their wildcard.
+  private final Set<DomainName> beyondRoom = new HashSet<>();
+
   StageLimit(State state, long generation, Writer writer) {
     this.state = state;
     this.generation = generation;
@@ -62,12 +74,37 @@ final class StageLimit {
   }
 
   /// The refusal of one more write, unless an override lifts it.
-  Optional<Refusal.GuardBroken> refusal(Zone zone, ChangeKind kind, OverrideUse overrides) {
+  Optional<Refusal.GuardBroken> refusal(
+      EndpointUpdate update, ChangeKind kind, OverrideUse overrides) {
+    Zone zone = update.zone();
     if (!isLimited(zone, kind) || overrides.lift(RollOutPolicy.RULE, zone.name())) {
       return Optional.empty();
     }
     Writes before = byZone.get(zone.name());
-    return refusal(zone, before == null ? 0 : before.staged.size(), 1);
+    Optional<Refusal.GuardBroken> full =
+        refusal(zone, before == null ? 0 : before.staged.size(), 1);
+    if (full.isPresent() && !isAborted(zone) && hasLostWildcard(update)) {
+      beyondRoom.add(update.owner());
+      return Optional.empty();
+    }
+    return full;
+  }
+
+  /// A delegation or a DNAME over older names changes their answers, so it waits for its stage.
+  private boolean hasLostWildcard(EndpointUpdate update) {
+    NameState name = update.before();
+    if (!state.has(Feature.WHOLE_SUBTREES) || !isNew(name)) {
+      return false;
+    }
+    return NewNames.subtreeOf(name)
+        .map(begun::contains)
+        .orElseGet(() ->
+            NewNames.wildcardOver(name, generation).filter(it -> !it.isEmpty()).isPresent()
+                && !NewNames.hidesOlderNames(name, update.after().live().wanted(), generation));
+  }
+
+  private static boolean isNew(NameState name) {
+    return name.wanted().isEmpty() && !name.owner().isOuterSide();
   }
 
   /// New names harm no client of the zone's other names, so only an abort holds them back.
@@ -86,6 +123,9 @@ final class StageLimit {
     EndpointUpdate update = proposal.update();
     ChangeKind kind = proposal.kind();
     Zone zone = update.zone();
+    if (zone.isStaged() && isNew(update.before()) && !update.contents().isEmpty()) {
+      NewNames.subtreeOf(update.before()).ifPresent(begun::add);
+    }
     if (zone.rollOut().isPresent() && !proposal.holds() && outlastsAbort()) {
       List<RecordType> types = update.before().wanted().differing(update.after().live().wanted());
       revise(
@@ -153,9 +193,10 @@ final class StageLimit {
   List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
     byZone.forEach((apex, writes) -> {
-      if (writes.addsNames || !writes.staged.isEmpty()) {
-        refusal(state.zones().find(apex).orElseThrow(), 0, writes.staged.size())
-            .ifPresent(refusals::add);
+      int counted =
+          (int) writes.staged.stream().filter(it -> !beyondRoom.contains(it.owner())).count();
+      if (writes.addsNames || counted > 0) {
+        refusal(state.zones().find(apex).orElseThrow(), 0, counted).ifPresent(refusals::add);
       }
     });
     return refusals;

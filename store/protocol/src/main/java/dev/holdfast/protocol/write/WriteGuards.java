@@ -46,7 +46,7 @@ final class WriteGuards {
     List<Refusal.GuardBroken> broken =
         proposal.holds() ? new ArrayList<>() : check.refusals(ChangesByOwner.of(update));
     limit.refusal(update.zone(), proposal.kind(), needed).ifPresent(broken::add);
-    stages.refusal(update.zone(), proposal.kind(), needed).ifPresent(broken::add);
+    stages.refusal(update, proposal.kind(), needed).ifPresent(broken::add);
     if (!broken.isEmpty()) {
       broken.replaceAll(refusal -> refusal.reportedAt(update.owner()));
       return broken;

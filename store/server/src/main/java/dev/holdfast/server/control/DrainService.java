@@ -5,6 +5,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Change;
@@ -50,6 +51,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Starts, ends, lists, watches and scans drains.
 public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
@@ -66,6 +68,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
   private final Replica replica;
   private final AuditSignal auditSignal;
   private final WaitingNames waiting;
+  private final Supplier<ZoneViews> views;
   private final Duration bookmarkInterval;
 
   public DrainService(
@@ -75,7 +78,9 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
       Replica replica,
       AuditSignal audit,
       WaitingNames waiting,
+      Supplier<ZoneViews> views,
       Duration bookmarkInterval) {
+    this.views = views;
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
@@ -161,7 +166,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
             : DrainMessages.drain(drain, DrainScopes.visible(drain, readable, state)));
     // Other calls must not wait behind a scan of the whole store.
     SerialExecutor.pass();
-    var scan = new DrainScan(waiting, state, moment.now(), drain, readable);
+    var scan = new DrainScan(waiting, state, moment.now(), drain, readable, views.get());
     List<NameState> names =
         scan.remaining(after, after.isEmpty() ? Integer.MAX_VALUE : page.size() + 1);
     if (after.isEmpty()) {

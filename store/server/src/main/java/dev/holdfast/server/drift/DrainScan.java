@@ -4,11 +4,13 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Plural;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallDeadline;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.v1.DrainSummary;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// The names that answer with an address of one drain, in one state. For one thread.
 ///
@@ -62,6 +65,7 @@ public final class DrainScan {
   private final Zones zones;
   private final List<Scope> scopes;
   private final List<Scope> readable;
+  private final ZoneViews views;
   private final WaitingNames waiting;
   private final State state;
   private final Drain drain;
@@ -78,8 +82,15 @@ public final class DrainScan {
 
   /// @param drain the scan is a preview if `state` has no drain with this id
   /// @param readable the scopes that the caller may read; other names are left out
+  /// @param views decide whether clients get the addresses that a zone has within another zone
   public DrainScan(
-      WaitingNames waiting, State state, Instant now, Drain drain, List<Scope> readable) {
+      WaitingNames waiting,
+      State state,
+      Instant now,
+      Drain drain,
+      List<Scope> readable,
+      ZoneViews views) {
+    this.views = views;
     this.zones = state.zones();
     this.scopes = drain.scopes();
     this.readable = readable;
@@ -124,18 +135,19 @@ public final class DrainScan {
   }
 
   private void scan(Zone zone, Map<DomainName, Endpoint> part, List<NameState> found, int most) {
+    UnaryOperator<DomainName> withSide = withSide(zone);
     Predicate<DomainName> isWanted =
-        isAnsweredBy(zone).and(within(scopes, zone)).and(within(readable, zone));
+        within(scopes, zone).and(within(readable, zone)).and(this::isAnswered);
     for (Map.Entry<DomainName, Endpoint> entry : part.entrySet()) {
       NameState name =
           new NameState(entry.getKey(), Optional.of(zone), Optional.of(entry.getValue()));
       int liveTtl = drained.answeredTtl(name, name.contents());
       int ttl = Math.max(liveTtl, drained.earlierTtl(name));
-      if (ttl != DrainedValues.NO_TTL && isWanted.test(entry.getKey())) {
+      if (ttl != DrainedValues.NO_TTL && isWanted.test(withSide.apply(entry.getKey()))) {
         concerned++;
         longestTtlSeconds = Math.max(longestTtlSeconds, ttl);
         if (liveTtl != DrainedValues.NO_TTL) {
-          found.add(name);
+          found.add(new NameState(withSide.apply(name.owner()), name.zone(), name.endpoint()));
           if (found.size() == most) {
             return;
           }
@@ -156,12 +168,21 @@ public final class DrainScan {
         : owner -> some.stream().anyMatch(scope -> scope.covers(owner, zones));
   }
 
-  /// A zone keeps the endpoints that a zone within it hides.
-  private Predicate<DomainName> isAnsweredBy(Zone zone) {
+  private UnaryOperator<DomainName> withSide(Zone zone) {
     DomainName next = zones.apexes().higher(zone.name());
     return next == null || !next.isWithin(zone.name())
-        ? _ -> true
-        : owner -> zones.enclosing(owner.plain()).orElseThrow().name().equals(zone.name());
+        ? owner -> owner
+        : owner -> zones.nameIn(zone.name(), owner);
+  }
+
+  /// A zone keeps the endpoints that a zone within it hides. Outsiders get them if that zone is
+  /// private, unless they are glue.
+  private boolean isAnswered(DomainName owner) {
+    return !owner.isOuterSide()
+        || views.all().stream()
+            .map(view -> view.zones().get().at(owner.plain()))
+            .filter(it -> it.zone().map(Zone::name).equals(Optional.of(owner.outerZone())))
+            .anyMatch(it -> it.contents().has(RecordType.A) || it.contents().has(RecordType.AAAA));
   }
 
   /// @param all the result of the last call of [#remaining], which must have covered all names

@@ -299,7 +299,8 @@ public final class DriftScan {
         .forEach((owner, fate) -> {
           if (isWanted(owner)
               && !fate.equals(new OrphanScan.Fate.Kept(OrphanScan.Reason.OTHER_SOURCE))) {
-            found.add(orphan(owner, stored.source(), "", stored.marks().get(owner).at(), fate));
+            found.add(
+                orphan(owner, stored.source(), "", stored.marks().get(owner.plain()).at(), fate));
           }
         });
     unlistedOrphans += Math.max(0, stored.marks().size() - Orphans.MAX_LISTED);

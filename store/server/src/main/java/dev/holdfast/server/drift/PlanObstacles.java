@@ -5,12 +5,12 @@ import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.NameOrder;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.wanted.Definition;
@@ -74,7 +74,7 @@ public final class PlanObstacles {
       for (DomainName owner : asked) {
         NameState name = lookup.at(owner);
         if (name.wanted().isEmpty() && !name.owner().isOuterSide()) {
-          NameOrder.subtreeOf(name).ifPresent(tops::add);
+          NewNames.subtreeOf(name).ifPresent(tops::add);
         }
       }
       if (tops.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.holdfast.protocol.plans.FilesPreview;
 import dev.holdfast.protocol.plans.MissingNames;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -192,6 +193,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
                 .mapToLong(list ->
                     list.unlisted()
                         + list.names().stream()
+                            .map(it -> ParentSide.meantBy(state, list.zone(), it).owner())
                             .filter(it ->
                                 !names.fates().containsKey(it)
                                     && !names.undecided().contains(it)

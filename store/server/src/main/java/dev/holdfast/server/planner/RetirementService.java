@@ -115,6 +115,7 @@ public final class RetirementService extends RetirementServiceGrpc.RetirementSer
             .addAllPlanned(texts(names.planned()))
             .addAllSubmitted(texts(names.submitted()))
             .addAllOthers(texts(names.others()))
+            .addAllOnParentSide(texts(names.onParentSide()))
             .setHasOrphans(names.hasOrphans())
             .setLast(names.last().map(DomainName::toString).orElse(""))
             .build());

@@ -101,6 +101,10 @@ public final class PrivateZoneMonitor implements AutoCloseable {
         + (names.size() > EXAMPLES ? " and %d more".formatted(names.size() - EXAMPLES) : "");
   }
 
+  public ZoneViews views() {
+    return views.get();
+  }
+
   /// Adds the fields on private zones, which only a reader of the whole store may get.
   public void addTo(StatusResponse.Builder status) {
     status.addAllPrivateZoneWarnings(warnings);

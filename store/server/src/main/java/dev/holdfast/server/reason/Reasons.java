@@ -12,6 +12,7 @@ import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
@@ -155,7 +156,7 @@ public final class Reasons {
   private List<SourceZone> filesOver(NameState name) {
     Optional<List<SourceZone>> shared =
         name.zone().isPresent() ? of(name.zone().get()).files() : Optional.empty();
-    return shared.isPresent() ? shared.get() : state.sources().over(name);
+    return shared.isPresent() ? shared.get() : state.sources().onSideOf(name, state.zones());
   }
 
   private OfZone of(Zone zone) {
@@ -343,7 +344,9 @@ public final class Reasons {
   private void addMarks(NameState name, List<SourceZone> files, List<Reason> found) {
     for (SourceZone stored : files) {
       SourceZone.Mark mark = stored.marks().get(name.owner().plain());
-      if (mark != null && !state.sources().have(name)) {
+      if (mark != null
+          && !state.sources().haveOnItsSide(name, state.zones())
+          && (!name.owner().isOuterSide() || ParentSide.canBeOrphan(name, state.zones()))) {
         found.add(new Reason.LeftFiles(stored.source(), "", mark.at(), Optional.empty()));
       }
     }
@@ -355,8 +358,9 @@ public final class Reasons {
         left.source(),
         left.planner(),
         left.since(),
-        state.sources().over(name).stream()
-            .filter(it -> it.source().equals(left.source()) && it.marks().containsKey(name.owner()))
+        state.sources().onSideOf(name, state.zones()).stream()
+            .filter(it ->
+                it.source().equals(left.source()) && it.marks().containsKey(name.owner().plain()))
             .findFirst()
             .map(it -> OrphanScan.of(state, it, change).fates().get(name.owner())));
   }

@@ -195,6 +195,7 @@ public final class Services {
                 node.replica(),
                 node.audit(),
                 node.waiting(),
+                node.privateZones()::views,
                 node.bookmarkInterval()),
             new ConditionService(reads, headers, node.refresher()),
             new TrafficService(node.traffic(), node.replica(), node.members(), node.peers()),
