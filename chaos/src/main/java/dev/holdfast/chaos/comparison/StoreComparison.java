@@ -100,7 +100,7 @@ public final class StoreComparison {
   /// The released names by which scripts find these rows in JSON.
   private static final Map<Quantity, String> JSON_NAMES =
       Map.of(
-          WRITE_TAIL, "their 99th percentile",
+          WRITE_TAIL, "their p99 latency",
           FAIL_OVER, "fail-over, to the next acknowledged write");
 
   private final Options options;

@@ -51,9 +51,7 @@ import picocli.CommandLine.ScopeType;
 /// The `holdfast` command, of which all others are subcommands.
 @Command(
     name = "holdfast",
-    description =
-        "A Raft-replicated store for DNS record sets that cannot go backwards, go"
-            + " missing or go empty.",
+    description = "An authoritative DNS server on a Raft-replicated store.",
     versionProvider = Version.class,
     footer = {
       "  holdfast up",

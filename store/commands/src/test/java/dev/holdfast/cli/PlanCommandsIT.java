@@ -150,8 +150,7 @@ class PlanCommandsIT {
             "--enact");
     assertThat(submit.err()).contains("Zone %s was created.".formatted(made));
     assertThat(SharedNode.done("zone", "export", made).out()).contains("web.example.", "ns1.test.");
-    assertThat(SharedNode.done(diff).out())
-        .contains("would change 0 names, and are live already at 1");
+    assertThat(SharedNode.done(diff).out()).contains("would change 0 names. 1 name is unchanged.");
   }
 
   @Test

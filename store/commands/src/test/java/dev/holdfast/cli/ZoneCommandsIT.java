@@ -99,6 +99,23 @@ class ZoneCommandsIT {
   }
 
   @Test
+  void theRollbackOfAnImportOfNewNamesIsRefusedInOneSentence() throws IOException {
+    SharedNode.done("zone", "create", "new.test.", "--name-server", "ns.invalid.");
+    Path file =
+        Files.writeString(
+            directory.resolve("new.test.zone"),
+            "$TTL 60\n@ SOA ns.invalid. root 1 3600 600 86400 60\n@ 3600 NS ns.invalid.\n$GENERATE 1-90 h$ A 192.0.2.$\n");
+    String plan =
+        SharedNode.done("zone", "import", file.toString(), "--output", "json")
+            .out()
+            .replaceFirst("(?s).*\"generation\": \"([0-9]+)\".*", "$1");
+
+    assertThat(SharedNode.run("plan", "rollback", "--plan", plan).err())
+        .hasLineCount(1)
+        .contains("plan %s only created names".formatted(plan), "Delete the names, or the zone.");
+  }
+
+  @Test
   void exportReproducesAnImportedZoneFile() throws IOException {
     Path in = directory.resolve("in.zone");
     StringBuilder text = new StringBuilder();

@@ -298,7 +298,8 @@ class ExplainTest {
     assertThat(text(WWW))
         .contains(
             "Principal tester restored the records at T: wrong address.",
-            "!rejected: No plan may bring A 192.0.2.66 (TTL 60). Plan " + wrong,
+            "!rejected: Plans may not restore this record set: A 192.0.2.66 (TTL 60). Plan "
+                + wrong,
             "stops plans, but not failovers");
   }
 

@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -113,9 +114,11 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
   }
 
   private static String refusals(RefusedException refused) {
-    String text =
-        refused.refusals().stream().map(ErrorReport::line).collect(Collectors.joining("\n"));
-    return text + leftOut(refused.totalCount() - refused.refusals().size());
+    List<String> lines = refused.refusals().stream().map(ErrorReport::line).distinct().toList();
+    // Refusals that all have the same message are about the request as a whole.
+    return lines.size() == 1 && refused.refusals().size() > 1
+        ? lines.getFirst()
+        : String.join("\n", lines) + leftOut(refused.totalCount() - refused.refusals().size());
   }
 
   /// Only direct writes take `--grant-override`. The refusal of a plan has its command in its own

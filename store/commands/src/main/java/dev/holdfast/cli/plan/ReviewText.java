@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.plan.ReviewComment.Entry;
 import dev.holdfast.cli.plan.ReviewComment.Kind;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.server.translation.plan.SoaTexts;
@@ -116,12 +117,11 @@ final class ReviewText {
     long refused = review.refusedCount();
     long left = diff.getOrphansCount() + diff.getUnlistedOrphanCount();
     long soas = diff.getSoasList().stream().filter(ReviewText::changes).count();
-    return "The files would change %s%s, and are live already at %d."
+    return "The files would change %s%s."
             .formatted(
                 Texts.counted(
                     diff.getWouldEnactCount() + diff.getWouldRefuseCount() - refused, "name"),
-                later == 0 ? "" : " (%d in later stages)".formatted(later),
-                diff.getAlreadyLiveCount())
+                later == 0 ? "" : " (%d in later stages)".formatted(later))
         + (soas == 0
             ? ""
             : " They would change the SOA of %s.".formatted(Texts.counted(soas, "zone")))
@@ -148,6 +148,7 @@ final class ReviewText {
                 .formatted(Texts.counted(diff.getOutdatedZonesCount(), "zone")))
         + (review.unjudged().isEmpty()
             ? ""
-            : " Guards, freezes and missing names were not checked.");
+            : " Guards, freezes and missing names were not checked.")
+        + Plural.format(" %d {name is|names are} unchanged.", diff.getAlreadyLiveCount());
   }
 }

@@ -59,6 +59,10 @@ public final class TypeText {
   ///
   /// @throws InvalidRecordException if it is neither a known mnemonic nor `TYPE123`
   public static RecordType parse(String text) {
+    if (text.equalsIgnoreCase("ALIAS")) {
+      throw new InvalidRecordException(
+          "an ALIAS is written in a plan file; its live records have the types A and AAAA");
+    }
     Integer code = CODES.get(text.toUpperCase(Locale.ROOT));
     return code == null ? RecordType.of(text) : RecordType.of(code);
   }

@@ -321,7 +321,7 @@ public final class ReasonText {
   }
 
   private static String sentence(Rejection rejection) {
-    return "No plan may bring %s. Plan %d was rolled back %s"
+    return "Plans may not restore this record set: %s. Plan %d was rolled back %s"
         .formatted(
             Phrases.wanted(rejection.type(), rejection.value()),
             rejection.plan(),

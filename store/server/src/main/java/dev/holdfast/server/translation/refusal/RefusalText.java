@@ -42,7 +42,6 @@ public final class RefusalText {
   private static final String READ_AGAIN =
       "Read the name again, and retry if the change still applies";
   private static final String NEVER_FITS = "A change of this size can never fit. ";
-  private static final String SEPARATE_CNAME = "Leave the CNAME or the other record sets out";
   private static final String CREATE_ZONE = "Create or import the zone first";
   private static final String SIGN_AGAIN =
       "Sign the zone again and import it, or grant an override that names the zone";
@@ -94,7 +93,15 @@ public final class RefusalText {
 
   /// As [#of(Refusal)], and with the end of the wait if `state` shows it.
   public static String of(Refusal refusal, State state) {
-    return new RefusalText(Instant.now(), WaitEnds.of(refusal, state)).withNextStep(refusal);
+    return new RefusalText(Instant.now(), WaitEnds.of(refusal, state))
+        .withNextStep(asWorded(refusal, state));
+  }
+
+  /// A put of a CNAME at an apex is refused for the NS records beside it, which cannot be left out.
+  private static Refusal asWorded(Refusal refusal, State state) {
+    return refusal instanceof Refusal.CnameNotAlone it && state.zones().find(it.name()).isPresent()
+        ? new Refusal.CnameAtApex(it.name())
+        : refusal;
   }
 
   /// Only what is wrong, and the end of the wait if `state` shows it.
@@ -329,10 +336,10 @@ public final class RefusalText {
               .then("Change the name's record sets");
       case Refusal.CnameNotAlone it ->
           text("%s cannot have these record sets: %s", it.name(), it.problem())
-              .then(SEPARATE_CNAME);
+              .then("Leave the CNAME or the other record sets out");
       case Refusal.CnameAtApex it ->
           text("%s is the apex of its zone and cannot have a CNAME", it.name())
-              .then(SEPARATE_CNAME);
+              .then("Use an ALIAS in a plan file");
       case Refusal.GuardBroken it -> guard(it);
       case Refusal.UnknownGuard it ->
           text(

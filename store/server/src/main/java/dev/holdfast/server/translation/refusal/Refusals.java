@@ -12,10 +12,12 @@ import dev.holdfast.protocol.state.Refusal.NoEarlierContents;
 import dev.holdfast.protocol.state.Refusal.RequestForgotten;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.ResponseHeader;
+import dev.holdfast.zone.NameState;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
@@ -74,9 +76,11 @@ public final class Refusals {
     Refusal.Builder detailed =
         message.toBuilder()
             .setMessage(
-                RefusalText.of(refusal, after)
-                    + left(command, after)
-                    + nextSteps(refusal, command, after));
+                ofPlanRollBack(refusal, command, after)
+                    .orElseGet(() ->
+                        RefusalText.of(refusal, after)
+                            + left(command, after)
+                            + nextSteps(refusal, command, after)));
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       detailed
           .setOfferedGeneration(command.enactedPlan())
@@ -144,12 +148,26 @@ public final class Refusals {
           .map(". "::concat)
           .orElse("");
     }
-    if (refusal instanceof NoEarlierContents
-        && command instanceof Command.RollBack back
-        && back.selection() instanceof Command.Selection.LiveFrom) {
-      return " there, so the plan cannot be rolled back as a whole; roll back its other names instead";
-    }
     return "";
+  }
+
+  /// The message for a name that has no earlier records in the rollback of a plan. The store
+  /// refuses the names that the plan has created only if the plan has changed no others, so all of
+  /// them get the same message, which clients show once.
+  private static Optional<String> ofPlanRollBack(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
+    if (!(refusal instanceof NoEarlierContents none
+        && command instanceof Command.RollBack back
+        && back.selection() instanceof Command.Selection.LiveFrom(long plan))) {
+      return Optional.empty();
+    }
+    NameState name = state.zones().at(none.name());
+    return Optional.of(
+        name.endpoint().isPresent() && NewNames.isAdded(name, plan)
+            ? "plan %d only created names, so there are no earlier records to restore (%s). Delete the names, or the zone"
+                .formatted(plan, refusal.rule())
+            : "%s, so plan %d cannot be rolled back as a whole. Roll back its other names instead"
+                .formatted(RefusalText.withoutNextStep(refusal), plan));
   }
 
   /// The endpoint at which a write was refused. A reply that was stored before format 6 has that
