@@ -189,7 +189,7 @@ class CommandLineTest {
 
   @Test
   void reportsAnInvalidTtlWithItsBounds() {
-    for (String ttl : new String[] {"-1", "2147483648", "99999999999", "1h", "x", ""}) {
+    for (String ttl : new String[] {"-1", "2147483648", "99999999999", "1h30", "4000w", "x", ""}) {
       Cli run = Cli.run("records", "put", "api.eu.example.", ttl, "A", "192.0.2.1");
       assertThat(run.exitCode()).isEqualTo(2);
       assertThat(run.err()).contains("'%s' is not a whole number of seconds".formatted(ttl));

@@ -55,7 +55,7 @@ class BadInputIT {
             "www.bad.test.",
             "-1 A 1.2.3.4"),
         put(2, "'2147483648' is not a whole number", "www.bad.test.", "2147483648 A 1.2.3.4"),
-        put(2, "'1h' is not a whole number", "www.bad.test.", "1h A 1.2.3.4"),
+        put(2, "'1h30' is not a whole number", "www.bad.test.", "1h30 A 1.2.3.4"),
         put(1, "never-empty", "www.bad.test.", "60 CNAME a.bad.test."),
         put(1, "no-such-zone", "www.not-here.test.", "60 A 1.2.3.4"));
   }

@@ -42,6 +42,67 @@ class RecordCommandsIT {
   }
 
   @Test
+  void theRefusalOfADeletionTellsTheMailServerFromAnUnusedHost() {
+    SharedNode.done("records", "put", "mailer.records.test.", "60", "A", "192.0.2.25");
+    SharedNode.done("records", "put", "idle.records.test.", "60", "A", "192.0.2.26");
+    SharedNode.done("records", "put", "post.records.test.", "60", "MX", "1 mailer.records.test.");
+    SharedNode.done("records", "put", "idle.records.test.", "60", "MX", "1 idle.records.test.");
+
+    Cli used = SharedNode.run("records", "delete", "mailer.records.test.");
+    Cli tried = SharedNode.run("records", "delete", "mailer.records.test.", "--dry-run");
+    Cli unused = SharedNode.run("records", "delete", "idle.records.test.");
+
+    assertThat(List.of(used, tried, unused))
+        .allSatisfy(run -> assertThat(run.exitCode()).isOne())
+        .allSatisfy(
+            run -> assertThat(run.err()).containsOnlyOnce("override").contains("0 queries"));
+    assertThat(used.err()).contains("  post.records.test. MX");
+    assertThat(tried.err()).contains("  post.records.test. MX");
+    assertThat(unused.err()).contains("No record in the store points to idle.records.test.");
+    assertThat(SharedNode.run("records", "delete", "idle.records.test.", "A").err())
+        .contains("  idle.records.test. MX");
+  }
+
+  @Test
+  void aTtlMayHaveUnitsInAPutAndInATransaction(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("units.json"),
+            """
+            {"then": {"put": [{"name": "units.records.test.", "type": "MX", "ttl_seconds": "1W", "values": ["0 ."]}]}}
+            """);
+
+    assertThat(SharedNode.done("records", "put", "units.records.test.", "1h30m", "TXT", "x").out())
+        .contains("TTL 5400");
+    assertThat(SharedNode.done("records", "transact", file.toString()).out())
+        .contains("TTL 604800");
+  }
+
+  @Test
+  void getTakesATypeAfterTheNameUnlessThatWordIsANameOfTheStore() {
+    String name = "both.records.test.";
+    SharedNode.done("records", "put", name, "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", name, "60", "TXT", "text");
+    SharedNode.done("zone", "create", "md.", "--name-server", "ns1.test.");
+
+    assertThat(SharedNode.done("records", "get", name, "a").out())
+        .contains("192.0.2.1")
+        .doesNotContain("text");
+    assertThat(SharedNode.done("records", "get", name, "MD").out())
+        .contains("192.0.2.1", "text", "ns1.test.");
+    assertThat(SharedNode.run("records", "get", name, "a.").err())
+        .contains("Nothing was ever live at a.");
+  }
+
+  @Test
+  void anAliasAndACnameAtTheApexAreSentToPlanFiles() {
+    assertThat(SharedNode.run("records", "put", "records.test.", "60", "CNAME", "a.example.").err())
+        .contains("is the apex of its zone and cannot have a CNAME", "Use an ALIAS in a plan file");
+    assertThat(SharedNode.run("records", "put", "records.test.", "60", "ALIAS", "a.example.").err())
+        .startsWith("TYPE: an ALIAS is written in a plan file");
+  }
+
+  @Test
   void textKeepsItsSpacesAndIsPrintedAsStored() {
     Cli put = SharedNode.done("records", "put", "spf.records.test.", "60", "txt", "v=spf1 mx -all");
 

@@ -10,12 +10,10 @@ import picocli.CommandLine.Option;
 /// Options of every change: reason and request id.
 public final class ChangeOptions {
 
-  @Option(
-      names = "--reason",
-      paramLabel = "TEXT",
-      description =
-          "Why you make the change. The store keeps this text with the change and in the"
-              + " audit log.")
+  public static final String REASON_HELP =
+      "Why you make the change. The store keeps this text with the change and in the audit log.";
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = REASON_HELP)
   private String reason = "";
 
   @Option(

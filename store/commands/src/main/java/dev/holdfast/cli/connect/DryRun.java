@@ -9,6 +9,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.PreviewActionResponse;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /// The option `--dry-run` of an operator's act.
@@ -34,13 +35,22 @@ public final class DryRun {
   }
 
   public static ExitCode show(Console console, PreviewActionResponse preview) {
+    return show(
+        console,
+        preview,
+        preview.getRefusalsList().stream().map(ErrorReport::line).distinct().toList());
+  }
+
+  /// @param refusals the lines that are printed for the refusals of `preview`
+  public static ExitCode show(
+      Console console, PreviewActionResponse preview, List<String> refusals) {
     boolean isRefused = preview.getRefusalsCount() > 0;
     if (!isRefused && !preview.getHeader().hasEffect()) {
       throw CommandException.refused(
           "Node %s runs an older release, which does not report effects. Nothing was changed. Upgrade it, or ask another node with --server."
               .formatted(preview.getHeader().getNodeId()));
     }
-    preview.getRefusalsList().stream().map(ErrorReport::line).forEach(console::note);
+    refusals.forEach(console::note);
     if (OverrideAdvice.needed(preview.getRefusalsList()).isPresent()) {
       console.note(OverrideAdvice.FOR_DRY_RUN);
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.console;
 
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.text.TtlText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.text.ValueReview;
 import dev.holdfast.record.Excerpt;
@@ -36,6 +37,11 @@ public final class TypedValues {
 
   public static RecordType type(String text) {
     return ofArgument("TYPE", () -> TypeText.parse(text));
+  }
+
+  /// @param argument its name in the help, or its place in a file
+  public static int ttl(String argument, String text) {
+    return ofArgument(argument, () -> TtlText.parse(text));
   }
 
   private static <T> T ofArgument(String argument, Supplier<T> reader) {

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.guard;
 
-import dev.holdfast.cli.console.Durations;
+import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.v1.TtlRange;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
@@ -20,7 +20,7 @@ final class TtlRanges implements ITypeConverter<TtlRange> {
   }
 
   private static int end(String text) {
-    Duration ttl = new Durations().convert(text);
+    Duration ttl = new Seconds.OrDuration().convert(text);
     if (ttl.toMillisPart() != 0 || ttl.toSeconds() > Integer.MAX_VALUE) {
       throw new TypeConversionException(
           "'%s' is not a TTL; a TTL is a whole number of seconds, at most %d"

@@ -3,6 +3,7 @@ package dev.holdfast.cli.records;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes one record set of a name or, without TYPE, all of its record sets.",
       "The guard never-empty refuses to delete a name's last addresses or its last"
-          + " record set. TXT records do not count. To delete them anyway, add --grant-override and --reason."
+          + " record set. TXT records do not count. The refusal lists the records that point to the name, and counts its recent queries. To delete it anyway, add --grant-override and --reason."
     },
     footer = {
       "  holdfast records delete api.eu.example. TXT",
@@ -44,24 +45,29 @@ final class DeleteRecords extends ClusterCommand {
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private WriteOverrides overrides = new WriteOverrides();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Mixin private DryRun dryRun = new DryRun();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
+    RecordSetKey key = RecordSetKey.newBuilder().setName(name).setType(type).build();
+    DeletionAdvice advice = new DeletionAdvice(client, key);
     DeleteRecordSetsRequest request =
         DeleteRecordSetsRequest.newBuilder()
-            .setHeader(change.headerOfAct())
-            .addKeys(RecordSetKey.newBuilder().setName(name).setType(type))
+            .setHeader(warnings.in(change.headerOfAct()))
+            .addKeys(key)
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();
     overrides.check(request.getHeader(), dryRun.isAsked());
     if (dryRun.isAsked()) {
-      return DryRun.show(client, console, OperatorAction.newBuilder().setDelete(request));
+      return advice.show(
+          console,
+          client.cluster().preview(OperatorAction.newBuilder().setDelete(request).build()));
     }
     DeleteRecordSetsResponse response =
-        overrides.send(client, console, request, client.recordSets()::delete);
+        advice.around(() -> overrides.send(client, console, request, client.recordSets()::delete));
     console.show(
         response,
         () ->

@@ -3,6 +3,7 @@ package dev.holdfast.cli.records;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Parameters;
     name = "put",
     description = {
       "Creates or replaces the record set (RRset) of one name and type.",
+      "To keep its present values, use 'records add'.",
       "Record sets of other types stay, with one exception: a CNAME replaces the name's"
           + " addresses, and addresses replace its CNAME.",
       "If the values repeat the answer of a record set with pools or an ALIAS, only its TTL changes, and it still fails over. Other values replace the pools. The command prints what it has removed and added."
@@ -49,7 +51,7 @@ final class PutRecords extends ClusterCommand {
       index = "1",
       converter = Seconds.class,
       paramLabel = "TTL",
-      description = "The TTL in seconds.")
+      description = "The TTL, in seconds or with the units s, m, h, d and w, such as 300 or 1h30m.")
   private int ttlSeconds;
 
   @Parameters(
@@ -83,6 +85,7 @@ final class PutRecords extends ClusterCommand {
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private WriteOverrides overrides = new WriteOverrides();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Mixin private DryRun dryRun = new DryRun();
 
@@ -96,7 +99,7 @@ final class PutRecords extends ClusterCommand {
     set.clearValues().addAllValues(meant);
     PutRecordSetsRequest request =
         PutRecordSetsRequest.newBuilder()
-            .setHeader(change.headerOfAct())
+            .setHeader(warnings.in(change.headerOfAct()))
             .addRecordSets(set)
             .setMakeStatic(isStatic)
             .addAllPreconditions(preconditions.of(name))

@@ -11,6 +11,8 @@ import picocli.CommandLine.Command;
       ListRecords.class,
       ShowHistory.class,
       PutRecords.class,
+      AddValues.class,
+      RemoveValues.class,
       DeleteRecords.class,
       TransactRecords.class,
       GiveBack.class,

@@ -1,16 +1,24 @@
 package dev.holdfast.cli.records;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
+import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.textfile.TextFile;
 import dev.holdfast.v1.OperatorAction;
@@ -18,6 +26,7 @@ import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -29,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "Runs an atomic transaction (compare-and-swap): compares live records, then changes them.",
       "FILE contains the API's message TransactRequest as JSON. If all of its"
           + " 'comparisons' are true, the store makes the change in 'then'. If not, it makes"
-          + " the change in 'otherwise'.",
+          + " the change in 'otherwise'. A TTL may have units, as in \"ttl_seconds\": \"1h\".",
       "The exit code is 0 in both cases, and the output shows which change was made."
           + " The exit code is 1 if a rule refused the change."
     },
@@ -49,13 +58,17 @@ final class TransactRecords extends ClusterCommand {
 
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private WriteOverrides overrides = new WriteOverrides();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Mixin private DryRun dryRun = new DryRun();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     TransactRequest request =
-        read(file).setHeader(change.headerOfAct()).addAllOverrideIds(overrides.ids()).build();
+        read(file)
+            .setHeader(warnings.in(change.headerOfAct()))
+            .addAllOverrideIds(overrides.ids())
+            .build();
     overrides.check(request.getHeader(), dryRun.isAsked());
     if (dryRun.isAsked()) {
       return DryRun.show(client, console, OperatorAction.newBuilder().setTransact(request));
@@ -69,7 +82,7 @@ final class TransactRecords extends ClusterCommand {
   private static TransactRequest.Builder read(Path file) throws IOException {
     TransactRequest.Builder request = TransactRequest.newBuilder();
     try {
-      JsonFormat.parser().merge(TextFile.read(file), request);
+      JsonFormat.parser().merge(withTtlsInSeconds(TextFile.read(file), file), request);
     } catch (InvalidProtocolBufferException wrong) {
       throw new CommandException(
           ExitCode.USAGE,
@@ -77,6 +90,38 @@ final class TransactRecords extends ClusterCommand {
           wrong);
     }
     return request;
+  }
+
+  /// The JSON of the API has no units, so a TTL such as `"1h"` is converted first.
+  private static String withTtlsInSeconds(String json, Path file) {
+    JsonElement request;
+    try {
+      request = JsonParser.parseString(json);
+    } catch (JsonParseException _) {
+      // The parser of the message reports the place of the error.
+      return json;
+    }
+    for (String branch : List.of("then", "otherwise")) {
+      if (request instanceof JsonObject fields
+          && fields.get(branch) instanceof JsonObject change
+          && change.get("put") instanceof JsonArray sets) {
+        for (int i = 0; i < sets.size(); i++) {
+          if (sets.get(i) instanceof JsonObject set) {
+            convertTtl(set, "%s: %s.put[%d]".formatted(file, branch, i));
+          }
+        }
+      }
+    }
+    return request.toString();
+  }
+
+  private static void convertTtl(JsonObject set, String place) {
+    for (String key : List.of("ttl_seconds", "ttlSeconds")) {
+      if (set.get(key) instanceof JsonPrimitive ttl
+          && ttl.getAsString().matches("(?i).*[wdhms].*")) {
+        set.addProperty(key, TypedValues.ttl(place + "." + key, ttl.getAsString()));
+      }
+    }
   }
 
   private static String text(TransactResponse response) {

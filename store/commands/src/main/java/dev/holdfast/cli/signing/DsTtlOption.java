@@ -1,6 +1,6 @@
 package dev.holdfast.cli.signing;
 
-import dev.holdfast.cli.console.Durations;
+import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.contract.TimeMessages;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,7 +12,7 @@ final class DsTtlOption {
   @Option(
       names = "--ds-ttl",
       paramLabel = "TIME",
-      converter = Durations.class,
+      converter = Seconds.OrDuration.class,
       description =
           "The TTL that the parent zone gives the DS record. The nodes wait for this TTL or for the longest one that they have seen, whichever is longer. Default: 2d if they have seen none.")
   private Optional<Duration> ttl = Optional.empty();
