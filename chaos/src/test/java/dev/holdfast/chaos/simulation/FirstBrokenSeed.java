@@ -9,6 +9,7 @@ import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
 import dev.holdfast.chaos.simulation.protections.RareUndosTest;
 import dev.holdfast.chaos.simulation.sources.RareBranchesTest;
 import dev.holdfast.chaos.simulation.sources.RareDeliveriesTest;
+import dev.holdfast.chaos.simulation.sources.RepeatedNamesTest;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -74,7 +75,7 @@ public final class FirstBrokenSeed {
   }
 
   /// Plays one script of [RareOrdersTest], [RareFailOversTest], [RareUndosTest],
-  /// [RareDeliveriesTest] or [RareBranchesTest].
+  /// [RareDeliveriesTest], [RareBranchesTest] or [RepeatedNamesTest].
   ///
   /// @return the broken property, and on the next line the failure; empty if the script passes
   public static String play(String script) throws ReflectiveOperationException {
@@ -84,7 +85,8 @@ public final class FirstBrokenSeed {
                 RareFailOversTest.class,
                 RareUndosTest.class,
                 RareDeliveriesTest.class,
-                RareBranchesTest.class)
+                RareBranchesTest.class,
+                RepeatedNamesTest.class)
             .flatMap(it -> Stream.of(it.getMethods()))
             .filter(it -> it.getName().equals(script))
             .findFirst()

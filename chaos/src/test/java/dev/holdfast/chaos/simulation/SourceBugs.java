@@ -44,9 +44,11 @@ final class SourceBugs {
         .toList();
   }
 
-  /// The bug that each script of `RareDeliveriesTest` and `RareBranchesTest` must find.
+  /// The bug that each script of `RareDeliveriesTest`, `RareBranchesTest` and `RepeatedNamesTest`
+  /// must find.
   static List<Mutation> scripted() {
-    return Stream.of(ofScriptsOnHeads(), ofScriptsOnNames(), ofScriptsOnBranches())
+    return Stream.of(
+            ofScriptsOnHeads(), ofScriptsOnNames(), ofScriptsOnBranches(), ofScriptsOnRepeats())
         .flatMap(List::stream)
         .toList();
   }
@@ -128,6 +130,41 @@ final class SourceBugs {
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
             "retirement",
             edit(SOURCES + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
+  }
+
+  private static List<Mutation> ofScriptsOnRepeats() {
+    String proposer = PLANNER + "Proposer.java";
+    String job = PLANNER + "SourceSubmission.java";
+    String holds = PROTOCOL + "protocol/write/CountedHolds.java";
+    return List.of(
+        ScriptedBugs.of(
+            "anUnrelatedCommitLeavesAnAtomicPlanWholeThatIsLargerThanAStage",
+            "AssertionFailedError",
+            edit(proposer, "!Reconciler.isAtomic(plan)", "true")),
+        ScriptedBugs.of(
+            "anEditOfOneNameDoesNotCutARefusedAtomicPlanDownToPartsThatPass",
+            "AssertionError",
+            edit(proposer, "overtaken.contains(plan.generation())", "false")),
+        ScriptedBugs.of(
+            "aNameThatOnlyAFreezeHoldsStaysInItsOwnPlan",
+            "AssertionFailedError",
+            edit(proposer, "!plan.fitsZoneLimits()", "true")),
+        ScriptedBugs.of(
+            "frozenNamesThatTheBudgetHoldsTooAreRepeatedAfterARestart",
+            "AssertionError",
+            edit(holds, ".refusal(zone.get(), kind, none).isPresent()", " == null")),
+        ScriptedBugs.of(
+            "namesThatWaitForAStageAreRepeatedBeforeTheStageIsFull",
+            "AssertionFailedError",
+            edit(holds, "effect.get().waiting()", "1")),
+        ScriptedBugs.of(
+            "aJobWithAnUnrelatedCommitLeavesAWaitingAtomicPlanWhole",
+            "AssertionFailedError",
+            edit(job, "hasSameCheckout(name.owner(), plan)", "true")),
+        ScriptedBugs.of(
+            "aJobThatEditsOneNameOfARefusedAtomicPlanRepeatsTheOthers",
+            "AssertionError",
+            edit(job, "overtakenAtomic.contains(plan.generation())", "false")));
   }
 
   private static List<Mutation> ofScriptsOnBranches() {

@@ -63,15 +63,14 @@ public final class PlannerDecisions {
     heads.takeFiles(files);
     heads.follow();
     this.reconciler =
-        new Reconciler(
-            files, new Reconciler.Known("", Set.of(), entered, Set.of(), heads), Set.of());
+        new Reconciler(files, new Reconciler.Known("", Set.of(), entered, Set.of(), heads));
   }
 
   public Decision at(DomainName owner) {
     ReconcileResult verdict =
         reconciler.decide(EndpointStatus.reader(state, state.clock()).apply(owner));
     return switch (verdict.action()) {
-      case Action.Propose(Command.Desired desired, _) ->
+      case Action.Propose(Command.Desired desired, _, _) ->
           new Decision("propose", Optional.of(desired), Optional.empty());
       case Action.Withdraw(long generation) ->
           new Decision("withdraw", Optional.empty(), Optional.of(generation));

@@ -147,6 +147,22 @@ class SourceSubmitIT {
   }
 
   @Test
+  void aLaterCommitGoesLiveBesideARefusedAtomicPlan() throws Exception {
+    commit(hosts(2, "www") + "old: []\n");
+    assertThat(submit("--enact", "--atomic").exitCode()).isOne();
+
+    commit(hosts(2, "www blog") + "old: []\n");
+    Cli later = submit("--enact");
+
+    assertThat(later.exitCode()).isOne();
+    assertThat(later.err())
+        .contains("was sealed earlier, and still waits", "is atomic and live nowhere");
+    assertThat(later.out()).contains("is live at 1 name");
+    assertThat(live("blog")).contains("192.0.2.2");
+    assertThat(live("www")).contains("192.0.2.1");
+  }
+
+  @Test
   void anAtomicSubmissionThatWouldLeaveANameOutSealsNothing() throws Exception {
     submitOtherTeam(hosts(1, "shop"));
     commit(hosts(2, "www old shop"));

@@ -80,6 +80,7 @@ public final class EndpointStatusMessages {
             .setStatesDefinitions(plan.origin().statesDefinitions())
             .setOpenedRevision(plan.openedAt())
             .setHeld(plan.isHeld())
+            .setFitsZoneLimits(plan.fitsZoneLimits())
             .addAllRecordSets(RecordSetMessages.messages(plan.contents()))
             .addAllKeptTypes(texts(intent.keptTypes()))
             .setEndsHandEdit(intent.endsHandEdit());
@@ -152,6 +153,7 @@ public final class EndpointStatusMessages {
         RecordSetMessages.contents(plan.getRecordSetsList()),
         PoolMessages.pools(Field.FROM_NODE, plan.getPoolsList()),
         plan.getHeld(),
+        plan.getFitsZoneLimits(),
         new Intent(
             DefinitionMessages.definition(plan.getDefinition()),
             types(plan.getKeptTypesList()),

@@ -171,6 +171,7 @@ record Samples(int n) {
             contents(62),
             pools.apply(21),
             flag(3),
+            flag(2),
             intent(definition.apply(32)));
     return new EndpointStatus(
         WWW,

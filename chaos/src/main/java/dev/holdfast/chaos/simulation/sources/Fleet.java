@@ -106,6 +106,15 @@ final class Fleet {
 
   /// @param isStrict whether the job runs with `--branch main`
   Agent job(Snapshot files, boolean isStrict) {
+    return job(files, isStrict, false);
+  }
+
+  /// A job that runs with `--atomic`.
+  Agent atomicJob(Snapshot files) {
+    return job(files, false, true);
+  }
+
+  private Agent job(Snapshot files, boolean isStrict, boolean isAtomic) {
     Caller caller = caller("job-" + (jobs.size() + 1));
     if (isStrict) {
       judges.branches().orElseThrow().startedStrictly(caller.name);
@@ -118,7 +127,8 @@ final class Fleet {
               try {
                 SourceSubmission.submit(
                         SourceSubmission.Request.ofDirectory(files.team().source(), "plans")
-                            .onBranch(isStrict ? Repository.MAIN : ""),
+                            .onBranch(isStrict ? Repository.MAIN : "")
+                            .atomicIf(isAtomic),
                         files.directory,
                         files.repository.newClone(
                             () -> judges.branches().isPresent() ? files.branch : ""),

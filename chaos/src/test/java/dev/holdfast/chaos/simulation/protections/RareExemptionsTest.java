@@ -323,7 +323,7 @@ public class RareExemptionsTest {
 
   private void carriedForDeletedPlan() {
     long wrong = waitAtFrozenName();
-    commit("n3", fixed(4));
+    carry("n3");
     unfreeze();
     cleanUp();
     rollBack(wrong);
@@ -355,9 +355,9 @@ public class RareExemptionsTest {
 
   private void valueOfEarlierPlan() {
     waitAtFrozenName();
-    commit("n3", fixed(4));
+    carry("n3");
     long carrier = lastPlan();
-    commit("n4", fixed(4));
+    carry("n4");
     cleanUp();
     rollBack(carrier);
     unfreeze();
@@ -396,6 +396,15 @@ public class RareExemptionsTest {
     freeze("n2");
     commit("n1 n2", fixed(3));
     return lastPlan();
+  }
+
+  /// Edits a name while the budget holds the waiting plan, so that the new plan repeats its names.
+  private void carry(String label) {
+    run.operator.setGuards(
+        SHOP, OptionalInt.empty(), OptionalInt.of(1), Optional.of(Commands.HOUR));
+    commit(label, fixed(4));
+    setBudget();
+    run.agents.rest();
   }
 
   @SafeVarargs

@@ -233,12 +233,15 @@ public class RareUndosTest {
 
   @Test
   public void aRollBackAfterCleanUpKeepsOutWhatLaterPlansCarry() {
-    // In a zone with this guard, each plan has all names that wait.
     run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(50), Optional.empty());
     run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
     commit("n1 n2", fixed(3));
     long wrong = lastPlan();
+    // While this guard holds the frozen name too, the next plan repeats it.
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(1), Optional.empty());
     commit("n3", fixed(4));
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(50), Optional.empty());
+    run.agents.rest();
     run.operator.send(new Command.CleanUp(1, Commands.HOUR, Optional.empty()));
 
     rollBack(wrong);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -97,7 +98,7 @@ final class Proposer {
   /// @param revision see [PlannerStore#inspect]
   Map<DomainName, ReconcileResult> compare(
       List<DomainName> owners, FilesInForce files, long revision) {
-    return compare(owners, new Reconciler(files, known, Set.of()), revision);
+    return compare(owners, new Reconciler(files, known), revision);
   }
 
   private Map<DomainName, ReconcileResult> compare(
@@ -312,20 +313,31 @@ final class Proposer {
 
   /// Adds the names that need a plan to `proposed`.
   ///
-  /// In a zone that counts plans, it also adds all names that wait for earlier plans. Otherwise an
-  /// edit or a put at one name of a refused plan would give that name a small plan, which passes
-  /// the guard.
+  /// It also repeats the waiting names of those zones that the change budget or a stage holds.
+  /// Otherwise an edit or a put at one name of a refused plan would give that name a small plan,
+  /// which passes the guard. Other waiting names stay in their plans, so that an override or a
+  /// rollback of this plan does not reach other people's changes.
+  ///
+  /// The names of an atomic plan are not repeated, because they would then go live one by one. The
+  /// exception is a plan of which the files have changed a name. The store abandons it anyway, and
+  /// the changed name must not pass the budget without the others.
   private void collect(
       List<DomainName> owners,
       FilesInForce files,
       SourceFiles source,
       long revision,
       Map<DomainName, ReconcileResult> proposed) {
-    long left =
-        fill(owners, new Reconciler(files, known, Set.of()), revision, proposed, PLAN_BYTES);
+    long left = fill(owners, new Reconciler(files, known), revision, proposed, PLAN_BYTES);
     Set<DomainName> zones = new HashSet<>();
     proposed.values().forEach(decision -> proposal(decision).countingZone().ifPresent(zones::add));
     if (!zones.isEmpty()) {
+      Set<Long> overtaken = new HashSet<>();
+      proposed.values().forEach(it -> proposal(it).overtakenAtomic().ifPresent(overtaken::add));
+      BiPredicate<EndpointStatus, EndpointStatus.Waiting> repeats =
+          (name, plan) ->
+              name.zone().filter(zones::contains).isPresent()
+                  && !plan.fitsZoneLimits()
+                  && (!Reconciler.isAtomic(plan) || overtaken.contains(plan.generation()));
       List<DomainName> waiting =
           listener.waiting().stream()
               .filter(owner ->
@@ -334,7 +346,7 @@ final class Proposer {
                       && known.heads().fitsInto(source, owner))
               .sorted()
               .toList();
-      var _ = fill(waiting, new Reconciler(files, known, zones), revision, proposed, left);
+      var _ = fill(waiting, new Reconciler(files, known, repeats), revision, proposed, left);
     }
   }
 
@@ -358,7 +370,7 @@ final class Proposer {
         break;
       }
       for (var decided : compare(batch(owners, from), reconciler, revision).entrySet()) {
-        if (decided.getValue().action() instanceof Action.Propose(Command.Desired desired, _)) {
+        if (decided.getValue().action() instanceof Action.Propose(Command.Desired desired, _, _)) {
           proposed.put(decided.getKey(), decided.getValue());
           left -=
               PlanContents.octets(desired.owner(), desired.contents())

@@ -26,7 +26,11 @@ record ReconcileResult(Action action, Optional<Drift> drift) {
     record Await(long generation, boolean isOwn) implements Action {}
 
     /// @param countingZone the apex of the name's zone, if that zone judges plans as a whole
-    record Propose(Command.Desired desired, Optional<DomainName> countingZone) implements Action {}
+    /// @param overtakenAtomic the atomic plan that waits at the name, and that the store abandons
+    ///   when the proposal goes live
+    record Propose(
+        Command.Desired desired, Optional<DomainName> countingZone, Optional<Long> overtakenAtomic)
+        implements Action {}
 
     /// The name has left the files, and this plan would still change it.
     record Withdraw(long generation) implements Action {}

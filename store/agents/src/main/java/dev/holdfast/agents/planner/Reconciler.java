@@ -21,13 +21,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /// The planner's decision, as a pure function of the files and the store. It compares only desired
 /// states, so health and drains never cause or delay a plan.
 ///
-/// @param repeatedZones those in which a name is proposed even if the right plan waits for it
-record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones) {
+/// @param repeats whether a name is proposed even if this plan waits with the right contents
+record Reconciler(FilesInForce files, Known known, BiPredicate<EndpointStatus, Waiting> repeats) {
+
+  /// Proposes only names that no plan makes as the files say.
+  Reconciler(FilesInForce files, Known known) {
+    this(files, known, (_, _) -> false);
+  }
+
   /// What the planner remembers. Losing it in a restart loses no change of the files.
   ///
   /// @param planner its name
@@ -150,7 +157,8 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     boolean needsPlan =
         name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive)
             || EarlierPlanners.needsChecksOfFiles(name, intent);
-    boolean isRepeated = !isLive && name.zone().filter(repeatedZones::contains).isPresent();
+    boolean isRepeated =
+        !isLive && name.waiting().filter(plan -> repeats.test(name, plan)).isPresent();
     ReconcileResult decision = name.waiting().map(this::await).orElse(ReconcileResult.AS_WANTED);
     if (needsPlan || isRepeated) {
       Optional<ReconcileResult> obstacle = ofOthers(name, desired);
@@ -224,7 +232,14 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
   }
 
   private static Action proposal(EndpointStatus name, Command.Desired desired) {
-    return new Action.Propose(desired, name.zone().filter(_ -> name.countsPlans()));
+    return new Action.Propose(
+        desired,
+        name.zone().filter(_ -> name.countsPlans()),
+        name.waiting().filter(Reconciler::isAtomic).map(Waiting::generation));
+  }
+
+  static boolean isAtomic(Waiting plan) {
+    return plan.origin().atomicity().isPresent();
   }
 
   private ReconcileResult await(Waiting plan) {

@@ -121,6 +121,10 @@ public final class SourceSubmission {
   private final Set<DomainName> submittedEarlier = new HashSet<>();
   private final List<Long> sealed = new ArrayList<>();
   private final List<Long> withdrawn = new ArrayList<>();
+
+  /// The waiting atomic plans at whose names this submission proposes something.
+  private final Set<Long> overtakenAtomic = new HashSet<>();
+
   private final Map<DomainName, Long> waiting = new HashMap<>();
   private final SortedMap<DomainName, Drift> drifts = new TreeMap<>();
   private FilesInForce files = FilesInForce.NONE;
@@ -421,28 +425,44 @@ public final class SourceSubmission {
 
   /// The changes that wait in plans of other versions are repeated, so that one plan makes this
   /// version live.
+  private boolean repeats(EndpointStatus name, EndpointStatus.Waiting plan, boolean repeatsAll) {
+    boolean hasSameFiles =
+        isOfSource(plan) && plan.origin().files().digest() == files.version().digest();
+    if (Reconciler.isAtomic(plan) && !request.isAtomic()) {
+      // Whoever submits the same version without --atomic asks for its names one by one. A later
+      // commit asks for nothing, unless it changes one of these names.
+      return overtakenAtomic.contains(plan.generation())
+          || (hasSameFiles && hasSameCheckout(name.owner(), plan));
+    }
+    return repeatsAll || !hasSameFiles || Reconciler.isAtomic(plan) != request.isAtomic();
+  }
+
+  private boolean hasSameCheckout(DomainName owner, EndpointStatus.Waiting plan) {
+    String key = plan.origin().sourceFiles().orElseThrow().checkout().key();
+    return heads
+        .zoneOf(owner)
+        .flatMap(FollowedZone::version)
+        .filter(it -> it.checkout().key().equals(key))
+        .isPresent();
+  }
+
   private ReconcileResult decide(EndpointStatus name, boolean repeatsAll) {
-    boolean repeats =
-        name.waiting()
-            .filter(plan ->
-                repeatsAll
-                    || !isOfSource(plan)
-                    || plan.origin().atomicity().isPresent() != request.isAtomic()
-                    || plan.origin().files().digest() != files.version().digest())
-            .isPresent();
     ReconcileResult decision =
-        new Reconciler(files, known, name.zone().filter(_ -> repeats).map(Set::of).orElse(Set.of()))
-            .decide(name);
+        new Reconciler(files, known, (it, plan) -> repeats(it, plan, repeatsAll)).decide(name);
     if (decision.isSettled() && waitsFromBeforeSource(name)) {
       decision =
           ReconcileResult.of(
-              new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
+              new Action.Propose(
+                  files.contents().desired(name.owner()), Optional.empty(), Optional.empty()));
     }
-    if (!(decision.action() instanceof Action.Propose(Command.Desired desired, var zone))) {
+    if (!(decision.action()
+        instanceof Action.Propose(Command.Desired desired, var zone, var atomic))) {
       return decision;
     }
+    atomic.ifPresent(overtakenAtomic::add);
     return resolved.endpoints().containsKey(name.owner()) || !files.has(name.owner())
-        ? new ReconcileResult(new Action.Propose(withAddresses(desired), zone), decision.drift())
+        ? new ReconcileResult(
+            new Action.Propose(withAddresses(desired), zone, atomic), decision.drift())
         : new ReconcileResult(new Action.None(), Optional.of(UNRESOLVED));
   }
 

@@ -793,6 +793,15 @@ class PlannerTest {
     }
 
     @Test
+    void leavesANameInItsWaitingPlanIfThatPlanFitsTheGuard() throws Exception {
+      planner.write(names(60, 10).replaceFirst("ttl: 60", "ttl: 5"));
+      assertThat(labels(planner.run())).containsExactly("n0");
+
+      planner.write(names(60, 10).replaceFirst("ttl: 60", "ttl: 5") + a("new", ONE));
+      assertThat(labels(planner.run())).containsExactly("new");
+    }
+
+    @Test
     void doesNotHalveAnEditWithANameThatTheStoreRefuses() throws Exception {
       String values =
           IntStream.range(0, 1_001).mapToObj(i -> "v" + i).collect(Collectors.joining(", "));

@@ -29,6 +29,7 @@ import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SealPlanResponse;
@@ -189,10 +190,7 @@ final class SubmitPlan extends ClusterCommand {
     }
     console.note(sealed(plan));
     ExitCode code =
-        Enactments.show(
-            console,
-            plan.getGeneration(),
-            enact(client, console, plan.getGeneration(), why, false));
+        Enactments.show(console, plan.getGeneration(), enact(client, console, plan, why, false));
     soas.write(code == ExitCode.DONE, why, console::note);
     return code;
   }
@@ -280,19 +278,34 @@ final class SubmitPlan extends ClusterCommand {
       throw CommandException.refused(
           "No single plan has all changes of the files, so --atomic has enacted nothing. Run the command again without --atomic, or leave the plans to an enactor.");
     }
+    return enactAll(client, console, plans, result.sealed()) ? code : ExitCode.REFUSED;
+  }
+
+  /// @param sealed the plans that this command has made
+  /// @return whether nothing was refused
+  private boolean enactAll(
+      HoldfastClient client, Console console, List<Plan> plans, List<Long> sealed) {
     SequencedMap<Long, EnactPlanResponse> responses = new LinkedHashMap<>();
     for (Plan plan : plans) {
-      // Later plans have overtaken parts of an earlier one, and those parts are no refusals.
-      responses.put(
-          plan.getGeneration(),
-          enact(
-              client,
-              console,
-              plan.getGeneration(),
-              reason.orElse(plan.getReason()),
-              !result.sealed().contains(plan.getGeneration())));
+      try {
+        // Later plans have overtaken parts of an earlier one, and those parts are no refusals.
+        boolean wantedOnly = !sealed.contains(plan.getGeneration());
+        responses.put(
+            plan.getGeneration(),
+            enact(client, console, plan, reason.orElse(plan.getReason()), wantedOnly));
+      } catch (RefusedException refused) {
+        if (responses.isEmpty() || !isPendingAtomic(plan)) {
+          throw refused;
+        }
+        // An earlier atomic plan must neither hide the results of other plans nor hold them up.
+        console.note("Refused: " + refused.getMessage());
+      }
     }
-    return Enactments.show(console, responses) == ExitCode.DONE ? code : ExitCode.REFUSED;
+    return Enactments.show(console, responses) == ExitCode.DONE && responses.size() == plans.size();
+  }
+
+  private static boolean isPendingAtomic(Plan plan) {
+    return plan.getAtomicity() == PlanAtomicity.PLAN_ATOMICITY_PENDING;
   }
 
   private void createZones(
@@ -369,7 +382,8 @@ final class SubmitPlan extends ClusterCommand {
   }
 
   private EnactPlanResponse enact(
-      HoldfastClient client, Console console, long generation, String why, boolean wantedOnly) {
+      HoldfastClient client, Console console, Plan plan, String why, boolean wantedOnly) {
+    long generation = plan.getGeneration();
     try {
       return client
           .plans()
@@ -383,7 +397,7 @@ final class SubmitPlan extends ClusterCommand {
                   .addAllOverrideIds(overrides.ids())
                   .build());
     } catch (RefusedException refused) {
-      if (isAtomicPlan && !refused.names(Rule.PLAN_CLEANED)) {
+      if (isPendingAtomic(plan) && !refused.names(Rule.PLAN_CLEANED)) {
         console.note(PlanTexts.waitsAsAWhole(generation));
       }
       throw refused;

@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.CountedHolds;
 import dev.holdfast.protocol.write.OldPlanners;
 import dev.holdfast.protocol.write.ParentDs;
 import dev.holdfast.protocol.write.Provenances;
@@ -69,6 +70,8 @@ public record EndpointStatus(
   /// @param isHeld whether a guard would refuse it here at this moment. Only a plan that may keep a
   ///   name from failing over, or that its zone's guard judges as a whole, is examined, and a
   ///   failover in a staged zone. Waiting for a stage does not count
+  /// @param fitsZoneLimits whether neither `max-endpoints-changed` nor a stage would hold it here,
+  ///   whatever else does. Nodes before release 0.6.0 always say false
   public record Waiting(
       long generation,
       long openedAt,
@@ -76,6 +79,7 @@ public record EndpointStatus(
       RecordSets contents,
       Pools pools,
       boolean isHeld,
+      boolean fitsZoneLimits,
       Intent intent) {}
 
   public Wanted wanted() {
@@ -85,6 +89,7 @@ public record EndpointStatus(
   /// Reads the status of endpoints from one state.
   public static Function<DomainName, EndpointStatus> reader(State state, Instant now) {
     Provenances provenances = new Provenances(state);
+    State present = state.at(now);
     return owner -> {
       NameState name = state.zones().at(owner);
       Pools pools = name.definition().isEmpty() ? name.pools() : Pools.of(name.definition());
@@ -105,6 +110,7 @@ public record EndpointStatus(
                       ? Pools.of(plan.contents().intent(owner).definition())
                       : OldPlanners.poolsAfter(plan, owner, pools),
                   !plan.statesDefinitions() && OldPlannerStatus.isHeld(state, plan, name, now),
+                  !CountedHolds.holds(present, plan, name),
                   plan.contents().intent(owner))),
           name.endpoint().map(it -> OldPlannerStatus.removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),

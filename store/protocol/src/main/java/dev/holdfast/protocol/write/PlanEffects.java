@@ -293,8 +293,24 @@ public final class PlanEffects {
   }
 
   private static boolean isCounted(Plan.Sealed plan, NameState name, Edit edit) {
+    return kind(plan, name, edit) == ChangeKind.COUNTED;
+  }
+
+  /// The kind of change as which the plan's effect has one of its names.
+  static ChangeKind kind(State state, Plan.Sealed plan, NameState name) {
+    DomainName owner = name.owner();
+    if (new PlanEffects(state, state).counts(plan, owner, name, state.rejections())) {
+      return ChangeKind.COUNTED;
+    }
+    return Edit.of(
+            plan, owner, plan.contents().endpoints().get(owner), name, state.rules().format())
+        .map(edit -> kind(plan, name, edit))
+        .orElse(ChangeKind.RESTATED);
+  }
+
+  private static ChangeKind kind(Plan.Sealed plan, NameState name, Edit edit) {
     Edit written = edit.with(asWritten(name, edit.wanted().contents()));
-    return ChangeKind.of(name, written, Optional.of(plan)) == ChangeKind.COUNTED;
+    return ChangeKind.of(name, written, Optional.of(plan));
   }
 
   /// The plan's contents as [LiveWriter] would write them. Whether the nodes keep the DS of an

@@ -107,6 +107,11 @@ final class StageLimit {
     return name.wanted().isEmpty() && !name.owner().isOuterSide();
   }
 
+  /// Whether a write of this kind may have to wait, as one of so many changes that count.
+  boolean holdsSome(Zone zone, ChangeKind kind, int changes) {
+    return isLimited(zone, kind) && refusal(zone, 0, changes).isPresent();
+  }
+
   /// New names harm no client of the zone's other names, so only an abort holds them back.
   private boolean isLimited(Zone zone, ChangeKind kind) {
     return zone.isStaged()
