@@ -26,7 +26,7 @@ CONSTANTS
 
 ASSUME Disturbances \subseteq
     { "stall", "open early", "omit", "abandon", "overtake", "roll back",
-      "delete", "other team", "other edit", "forget" }
+      "roll back marked", "delete", "other team", "other edit", "forget" }
 
 VARIABLES
     repo,        \* the files of each commit, the oldest first
@@ -134,7 +134,8 @@ HeadAfter(w) ==
                    /\ OvertakenOpenDoubts => \A n \in DOMAIN w.edits : w.generation > live[n].fence
     IN  [head EXCEPT !.commit = w.commit, !.names = names, !.marks = marks,
                      !.due = @ \cap marks, !.isPlanned = planned,
-                     !.delayRuns = @ /\ planned /\ DOMAIN w.edits = {}]
+                     !.delayRuns = /\ @ /\ planned /\ DOMAIN w.edits = {}
+                                   /\ RolledBackReturnStops => \A n \in names : live[n].undone = Absent]
 
 (* The write that seals a plan, if there are edits, and moves the head.    *)
 Move(w, senders) ==
@@ -260,6 +261,7 @@ Retire ==
     /\ SendsRetire /\ IsWhollyLive
     /\ LET gone == IF Reverted # {} THEN Reverted
                    ELSE {n \in Orphans : /\ MarkWaits => n \in head.due
+                                         /\ live[n].undone = Absent
                                          /\ HostIsKept => n \notin Targets(Zone)}
        IN  /\ Write(gone, Absent, Absent)
            /\ head' = [head EXCEPT !.marks = Orphans \ gone, !.due = (@ \cap Orphans) \ gone,
@@ -296,14 +298,15 @@ Overtake(n) ==
     /\ DoubtIf(/\ OvertakingDoubts /\ Waiting(n) # {}
                /\ n \in IF OvertakenMarkDoubts THEN HasOrHad ELSE head.names)
 
-(* An operator undoes the last edit of a name. Reconcile.tla has the       *)
-(* manual changes of names that leave the files, or for which a plan       *)
-(* waits.                                                                  *)
+(* An operator undoes the last edit of a name that all commits have, or    *)
+(* that has left the files. Reconcile.tla has the other manual changes of  *)
+(* names that leave the files, or for which a plan waits.                  *)
 RollBack(n) ==
-    /\ Disturb({"roll back"}) /\ live[n].before # Absent
-    /\ Waiting(n) = {} /\ \A c \in DOMAIN repo : n \in Named(repo[c])
+    /\ Disturb({IF n \in head.marks THEN "roll back marked" ELSE "roll back"})
+    /\ live[n].before # Absent /\ Waiting(n) = {}
+    /\ (n \in head.marks \/ \A c \in DOMAIN repo : n \in Named(repo[c])) = TRUE
     /\ Write({n}, live[n].before, Zone[n])
-    /\ DoubtIf(TRUE)
+    /\ DoubtIf(n \in head.names)
 
 (* An operator gives a name back to the files after a rollback.            *)
 GiveBack(n) ==
@@ -417,6 +420,10 @@ IsHeadInZone == \A n \in Named(repo[head.commit]) : Zone[n] = repo[head.commit][
 (* If the store takes the head for fully applied, each name of that commit *)
 (* must be as the commit says. Retirement and `drift --wait` rely on that. *)
 WhollyLiveIsTrue == IsWhollyLive => IsHeadInZone
+
+(* The delay of a retirement may run only while each name is as the head's *)
+(* commit says.                                                            *)
+DelayRunsOnlyWhileLive == head.delayRuns => IsHeadInZone
 
 Answers(entries, n) == {n, "*"} \cap Named(entries) # {}
 

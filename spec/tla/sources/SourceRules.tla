@@ -11,6 +11,7 @@ ASSUME Without \subseteq
       "waiting plan holds", "partly planned holds", "abandoning doubts",
       "overtaking doubts", "overtaken mark doubts", "overtaken open doubts",
       "doubt outlasts offer", "rollback holds", "giving back doubts",
+      "rolled-back return stops",
       "return unmarks", "retirement moves", "host is kept",
       "revert spares host", "held edit keeps pointer",
       "leaving host keeps pointer", "dropped pointer goes",
@@ -77,6 +78,9 @@ DoubtOutlastsOffer == "doubt outlasts offer" \notin Without
 
 \* A head is not fully applied while one of its names is rolled back.
 RollBackHolds == "rollback holds" \notin Without
+
+\* The delay of retirements stops if such a name returns to the files.
+RolledBackReturnStops == "rolled-back return stops" \notin Without
 
 \* Giving a rolled-back name back marks the head as dirty.
 GivingBackDoubts == "giving back doubts" \notin Without

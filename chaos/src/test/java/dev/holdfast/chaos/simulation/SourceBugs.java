@@ -127,6 +127,10 @@ final class SourceBugs {
             "fully applied",
             edit(MOVES, "if (isRolledBack(name)) {", "if (name == null) {")),
         ScriptedBugs.of(
+            "theDelayStopsWhenANameReturnsThatWasRolledBackOutsideTheHead",
+            "retirement",
+            edit(MOVES, "state.has(Feature.ROLLED_BACK_RETURNS)", "false")),
+        ScriptedBugs.of(
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
             "retirement",
             edit(SOURCES + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));

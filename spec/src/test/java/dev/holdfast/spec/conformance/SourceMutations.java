@@ -145,6 +145,11 @@ final class SourceMutations {
                 "state.has(Feature.REVERTED_NAMES)",
                 "false")),
         Mutation.in(
+            "Head_returns",
+            "a delay that runs on beside a rolled-back name",
+            "(PlanAtOnce|OfferVersions)",
+            edit(MOVES, "state.has(Feature.ROLLED_BACK_RETURNS)", "false")),
+        Mutation.in(
             "Head_shared",
             "another source's edit unnoticed",
             "OtherEdit",

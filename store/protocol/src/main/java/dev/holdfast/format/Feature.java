@@ -214,6 +214,9 @@ public enum Feature {
   /// hiding those records.
   HIDDEN_PARENT_RECORDS(10),
 
+  /// The delay of retirements stops when a name that was rolled back returns to the files.
+  ROLLED_BACK_RETURNS(10),
+
   /// A health check can set the header `Host`.
   HOST_HEADERS(10),
 

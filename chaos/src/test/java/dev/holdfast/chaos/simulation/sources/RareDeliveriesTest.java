@@ -19,6 +19,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -226,6 +227,30 @@ public class RareDeliveriesTest {
     restFor(Duration.ofMinutes(1));
     assertThat(live("b.w")).isEqualTo(RecordSets.NONE);
     assertThat(live("*.w")).isEqualTo(address(2));
+  }
+
+  /// The order of seed 139219587.
+  @Test
+  public void theDelayStopsWhenANameReturnsThatWasRolledBackOutsideTheHead() {
+    begin(GIT, 1);
+    commit("o1", 2);
+    deliver(0);
+    agents.rest();
+    red.commit(files -> files.remove(RED.name("o1")));
+    deliver(0);
+    agents.round();
+    operator.rollBack(new Command.Selection.Endpoints(List.of(RED.name("o1"))));
+    red.commit(files -> {
+      files.put(RED.name("o1"), address(2));
+      files.remove(RED.name("o2"));
+    });
+    deliver(0);
+    restFor(Duration.ofMinutes(1));
+
+    operator.send(new Command.GiveBack(Layout.ALL));
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("o1")).isEqualTo(address(2));
+    assertThat(live("o2")).isEqualTo(RecordSets.NONE);
   }
 
   @Test

@@ -470,6 +470,10 @@ public final class HeadMoves {
       NameState name = lookup.at(owner);
       if (isRolledBack(name)) {
         SourceZone own = sources.find(stored.source(), stored.zone()).orElseThrow();
+        if (state.has(Feature.ROLLED_BACK_RETURNS)) {
+          // The rollback stays in force, so the offer may have no plan that would stop the clock.
+          own = own.with(own.head().progress().stopped(change.at()), change);
+        }
         sources = sources.with(own.withRolledBack(own.rolledBack().plus(owner, change.revision())));
       }
       NameState meant = ParentSide.meantBy(state, stored.zone(), name);
