@@ -105,6 +105,7 @@ final class NewerFields {
           field("PlannedEndpoint.pools", ANY),
           field("PreviewPlanRequest.files", ANY),
           field("PreviewPlanRequest.zone_import", ANY),
+          field("ReadJournalRequest.knows_soa_changes", ANY),
           field("ReadJournalRequest.line", ANY),
           field("ReadTrafficRequest.name", ANY),
           field("ReportEnactmentRequest.delay", ANY),

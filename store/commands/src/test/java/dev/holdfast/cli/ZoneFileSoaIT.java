@@ -4,10 +4,13 @@ import static dev.holdfast.cli.SharedNode.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.AuditEntry;
+import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.Zone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +66,72 @@ class ZoneFileSoaIT {
     assertThat(live(zone)).isEqualTo("300 7");
 
     done("source", "forget", "file-soa");
+  }
+
+  @Test
+  void theAuditLogShowsAnSoaThatGoesLiveWithAPlanAnOfferOrAnUnfreeze() throws IOException {
+    String zone = "audit.file-soa.test.";
+    String file = write(zone, 100, 3600);
+    String[] submit = {"plan", "submit", file, "--source", "audited-soa", "--enact"};
+    done(Cli.with(submit, "--create-zones", "ns1.example.net."));
+    done("records", "put", "manual." + zone, "60", "TXT", "text");
+    assertThat(done("audit", "--under", zone).out()).doesNotContain(" SOA ");
+
+    write(zone, 200, 45);
+    Files.writeString(Path.of(file), "api A 192.0.2.2\n", StandardOpenOption.APPEND);
+    done(submit);
+    Files.writeString(Path.of(file), Files.readString(Path.of(file)).replace(" 45\n", " 46\n"));
+    done(submit);
+    done("freeze", "--zone", zone, "--reason", "maintenance");
+    Files.writeString(Path.of(file), Files.readString(Path.of(file)).replace(" 46\n", " 47\n"));
+    done(submit);
+    done("unfreeze", "--zone", zone);
+
+    String change = " ada  %s.*\n    %s\n      - 300 SOA .* %d\n      \\+ 300 SOA .* %d\n";
+    assertThat(done("audit", zone).out())
+        .containsPattern(change.formatted("EnactPlan", zone, 3600, 45))
+        .containsPattern(change.formatted("OfferVersions", zone, 45, 46))
+        .containsPattern(change.formatted("Unfreeze", zone, 46, 47));
+    assertThat(done("audit", "api." + zone).out()).contains("192.0.2.2").doesNotContain(" SOA ");
+    assertThat(done("records", "history", zone).out()).doesNotContain("SOA");
+    assertThat(soaChangesForMember(zone, true)).isEqualTo(3);
+    assertThat(soaChangesForMember(zone, false)).as("for a member of release 0.5.0").isZero();
+    done("source", "forget", "audited-soa");
+  }
+
+  private static int soaChangesForMember(String zone, boolean knowsThem) {
+    var request =
+        ReadJournalRequest.newBuilder()
+            .addNames(zone)
+            .setOwnFilesOnly(true)
+            .setKnowsSoaChanges(knowsThem);
+    try (HoldfastClient client = SharedNode.cluster().client("reader")) {
+      return client.audit().journal(request.build()).getEntriesList().stream()
+          .mapToInt(AuditEntry::getSoaChangesCount)
+          .sum();
+    }
+  }
+
+  @Test
+  void theDiffWarnsOfANewNegativeTtlOutsideTheRangeAndStillPasses() throws IOException {
+    String zone = "range.file-soa.test.";
+    String file = write(zone, 100, 5);
+    done("plan", "submit", file, "--create-zones", "ns1.example.net.", "--enact");
+    done("guards", "set", zone, "--ttl-range", "30s..1d");
+
+    write(zone, 200, 5);
+    assertThat(done("plan", "diff", file).out()).doesNotContain("negative TTL");
+    write(zone, 200, 2_592_000);
+    assertThat(done("plan", "diff", file).out())
+        .as("the TTL of the SOA limits the negative TTL")
+        .doesNotContain("negative TTL");
+    write(zone, 200, 29);
+    assertThat(done("plan", "diff", file).out())
+        .contains("negative TTL of zone %s would be 29 seconds".formatted(zone), "30 to 86400");
+    done("guards", "set", zone, "--ttl-range", "5s..1m");
+    write(zone, 200, 61);
+    assertThat(done("plan", "diff", file).out()).contains("would be 61 seconds");
+    Cli.run("plan", "check", file, "--strict").succeeded();
   }
 
   private String write(String zone, int serial, int minimum) throws IOException {

@@ -4,7 +4,10 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.mapping.DefinitionMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.server.translation.health.DefinitionText;
+import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;
 import dev.holdfast.v1.JournalChange;
@@ -12,6 +15,7 @@ import dev.holdfast.v1.JournalGap;
 import dev.holdfast.v1.NameContents;
 import dev.holdfast.v1.NameMention;
 import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.SoaChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +43,12 @@ public final class AuditText {
         lines.add("%s: refused by %s".formatted(few(unlisted), mention.getRefusedBy()));
       }
     }
+    entry.getSoaChangesList().stream().limit(SHOWN).map(AuditText::lines).forEach(lines::addAll);
+    if (entry.getSoaChangesCount() > SHOWN) {
+      lines.add(
+          "the SOA of %s changed"
+              .formatted(Texts.counted(entry.getSoaChangesCount() - SHOWN, "other zone")));
+    }
     int others = entry.getChangedNameCount();
     for (JournalChange change : entry.getChangesList().stream().limit(SHOWN).toList()) {
       lines.addAll(lines(change));
@@ -63,6 +73,13 @@ public final class AuditText {
             subjects,
             Times.inWholeSeconds(entry.getResult()),
             Times.inWholeSeconds(reason));
+  }
+
+  private static List<String> lines(SoaChange change) {
+    return List.of(
+        change.getZone(),
+        "  - " + SoaTexts.record(SoaMessages.fileSoa(Field.FROM_NODE, change.getBefore())),
+        "  + " + SoaTexts.record(SoaMessages.fileSoa(Field.FROM_NODE, change.getAfter())));
   }
 
   private static List<String> lines(JournalChange change) {

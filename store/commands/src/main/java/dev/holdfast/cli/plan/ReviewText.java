@@ -79,9 +79,7 @@ final class ReviewText {
     } else {
       lines.add(soa.getZone() + "  its SOA would stay as it is");
     }
-    if (!soa.getRemark().isEmpty()) {
-      lines.add("  " + soa.getRemark());
-    }
+    soa.getRemark().lines().forEach(line -> lines.add("  " + line));
     return new Entry(Kind.CHANGE, "SOA", lines);
   }
 

@@ -12,11 +12,14 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.FreezeText;
 import dev.holdfast.server.translation.plan.SoaTexts;
 import dev.holdfast.source.FileSoa;
+import dev.holdfast.v1.GetGuardsRequest;
+import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.ListHeadsRequest;
 import dev.holdfast.v1.ListHeadsResponse;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SoaDiff;
 import dev.holdfast.v1.SourceHead;
+import dev.holdfast.v1.TtlRange;
 import dev.holdfast.v1.Zone;
 import dev.holdfast.zone.Serial;
 import java.util.ArrayList;
@@ -27,6 +30,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Compares the SOA records of zone files with those of their zones, for `plan diff` and `plan
 /// submit`. The store applies the SOA of a source by itself. Files without a source have no head,
@@ -72,6 +77,10 @@ final class ZoneSoas {
       } else if (zone.hasFreeze() && !planned.equals(live)) {
         remark = FreezeText.SOA_WOULD_WAIT;
       }
+      remark =
+          Stream.concat(Stream.of(remark), ttlWarning(name, live, planned).stream())
+              .filter(it -> !it.isEmpty())
+              .collect(Collectors.joining("\n"));
       if (!planned.equals(live) || !remark.isEmpty()) {
         Serial serial =
             planned.equals(live) ? live.serial() : planned.serial().orAfter(live.serial());
@@ -85,6 +94,32 @@ final class ZoneSoas {
       }
     });
     return diffs;
+  }
+
+  /// The guard `ttl-range` does not judge the SOA, which belongs to no plan.
+  private Optional<String> ttlWarning(DomainName name, FileSoa live, FileSoa planned) {
+    int seconds = negativeTtl(planned);
+    if (seconds == negativeTtl(live)) {
+      return Optional.empty();
+    }
+    GuardSettings guards =
+        client
+            .guards()
+            .at(GetGuardsRequest.newBuilder().setName(name.toString()).build())
+            .getZoneSettings();
+    TtlRange range = guards.getTtlRange();
+    if (!guards.hasTtlRange()
+        || (seconds >= range.getMinSeconds() && seconds <= range.getMaxSeconds())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Warning: the negative TTL of zone %s would be %d seconds, and its ttl-range is %d to %d seconds. The guard does not refuse an SOA, so check the SOA's minimum and TTL in the file."
+            .formatted(name, seconds, range.getMinSeconds(), range.getMaxSeconds()));
+  }
+
+  /// How long resolvers cache a negative answer (RFC 2308, section 3).
+  private static int negativeTtl(FileSoa soa) {
+    return Math.min(soa.fields().ttlSeconds(), soa.fields().minimumSeconds());
   }
 
   /// In a zone that an earlier release has planned, the first SOA counts as taken.

@@ -67,6 +67,7 @@ final class BlockEncoder {
     lines.add(line);
     line.getChangesList().forEach(it -> addKeys(it.getNamesList()));
     line.getMentionsList().forEach(it -> addKeys(it.getNamesList()));
+    line.getSoaChangesList().forEach(it -> addKeys(List.of(it.getZone())));
     if (line.getEnactedPlan() != 0) {
       keys.add(KeyFilter.ofPlan(line.getEnactedPlan()));
     }

@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
@@ -33,24 +34,29 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.cluster.AuditMessages;
+import dev.holdfast.source.FileSoa;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;
 import dev.holdfast.v1.JournalChange;
 import dev.holdfast.v1.NameContents;
 import dev.holdfast.v1.NameMention;
+import dev.holdfast.v1.SoaChange;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Turns one applied step into the lines of its entry. Changes come from the delta of the two
@@ -99,6 +105,7 @@ public final class Entries {
   private final List<Changed> changed = new ArrayList<>();
   private final Map<Alike, JournalChange.Builder> changes = new LinkedHashMap<>();
   private final Map<String, NameMention.Builder> mentions = new LinkedHashMap<>();
+  private final List<SoaChange> soas = new ArrayList<>();
   private int names;
   private int bytes;
 
@@ -128,6 +135,11 @@ public final class Entries {
     step.delta().zones().changes().forEach(this::add);
     head.setChangedNameCount(changed.size());
     Map<DomainName, String> mentioned = mentioned(step.answered().orElseThrow());
+    for (SoaChanged one : editedSoas(step.delta().zones().changes())) {
+      flushIfFull();
+      soas.add(message(one));
+      bytes += soas.getLast().getSerializedSize();
+    }
     for (Changed one : changed) {
       flushIfFull();
       mentioned.remove(one.name(), "");
@@ -140,6 +152,34 @@ public final class Entries {
           .addNames(one.getKey().toString());
     }
     writer.add(line(head), true);
+  }
+
+  /// Leaves out the serials that only count another change of their zone. One command can write a
+  /// zone once more for each ALIAS in a chain.
+  private static List<SoaChanged> editedSoas(List<ZoneChange> all) {
+    Set<DomainName> otherwiseChanged = new HashSet<>();
+    List<SoaChanged> edited = new ArrayList<>();
+    for (ZoneChange change : all) {
+      if (change instanceof SoaChanged soa) {
+        edited.add(soa);
+      } else {
+        otherwiseChanged.add(change.apex());
+      }
+    }
+    edited.removeIf(it ->
+        it.before().soa().equals(it.after().soa())
+            && otherwiseChanged.contains(it.apex())
+            && !it.after().serial().isAfter(it.before().serial().ahead(1 + Aliases.MAX_CHAIN)));
+    return edited;
+  }
+
+  private static SoaChange message(SoaChanged change) {
+    return SoaChange.newBuilder()
+        .setZone(change.apex().toString())
+        .setBefore(
+            SoaMessages.message(new FileSoa(change.before().soa(), change.before().serial())))
+        .setAfter(SoaMessages.message(new FileSoa(change.after().soa(), change.after().serial())))
+        .build();
   }
 
   private Alike alike(Changed one) {
@@ -157,6 +197,7 @@ public final class Entries {
       writer.add(line(head.clone()), false);
       changes.clear();
       mentions.clear();
+      soas.clear();
       names = 0;
       bytes = 0;
     }
@@ -166,7 +207,7 @@ public final class Entries {
   private AuditEntry line(AuditEntry.Builder line) {
     changes.values().forEach(line::addChanges);
     mentions.values().forEach(line::addMentions);
-    return line.build();
+    return line.addAllSoaChanges(soas).build();
   }
 
   private void add(ZoneChange change) {
@@ -182,8 +223,10 @@ public final class Entries {
         head.setDeletedZone(zone.name().toString());
         addWholeZone(zone);
       }
-      case SoaChanged _,
-          FloorsChanged _,
+      case SoaChanged _ -> {
+        // Whether it is an edit depends on the zone's other changes, so editedSoas decides.
+      }
+      case FloorsChanged _,
           GuardsChanged _,
           SigningChanged _,
           RollOutChanged _,

@@ -166,6 +166,7 @@ final class FileSearch {
             all.toBuilder()
                 .addAllChanges(more.getChangesList())
                 .addAllMentions(more.getMentionsList())
+                .addAllSoaChanges(more.getSoaChangesList())
                 .build())
         .ifPresent(page::add);
   }

@@ -57,7 +57,11 @@ public final class JournalReader implements JournalPages {
         request.getOwnFilesOnly()
             ? FileSearch.page(journal, bounded)
             : filled(now.audit(), bounded);
-    return page.toBuilder().setNewestSequence(newest).setLine(request.getLine()).build();
+    ReadJournalResponse.Builder response = page.toBuilder();
+    if (request.getOwnFilesOnly() && !request.getKnowsSoaChanges()) {
+      response.getEntriesBuilderList().forEach(AuditEntry.Builder::clearSoaChanges);
+    }
+    return response.setNewestSequence(newest).setLine(request.getLine()).build();
   }
 
   private ReadJournalResponse filled(AuditLog audit, ReadJournalRequest request) {
@@ -88,6 +92,7 @@ public final class JournalReader implements JournalPages {
         .setAfterSequence(first - 1)
         .setBeforeSequence(last + 1)
         .setOwnFilesOnly(true)
+        .setKnowsSoaChanges(true)
         .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL));
   }
 

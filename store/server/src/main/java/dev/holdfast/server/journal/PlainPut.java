@@ -25,6 +25,8 @@ record PlainPut(
     if (!(step.answered().orElseThrow().request().command() instanceof Command.PutRecordSets put
         && put.puts().size() == 1
         && step.events().size() == 1
+        // The store notes in its sources when it applies the SOA of a zone file.
+        && step.before().sources() == step.after().sources()
         && step.events().getFirst() instanceof Event.EndpointChanged event
         && event.owner().equals(put.puts().getFirst().endpoint(step.before())))) {
       return Optional.empty();

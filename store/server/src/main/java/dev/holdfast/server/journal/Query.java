@@ -135,12 +135,16 @@ final class Query {
     AuditEntry own = hasNames() ? atNames(entry) : entry;
     boolean matches =
         own.getChangesCount() > 0
-            || (!request.getChangesOnly() && (!hasNames() || own.getMentionsCount() > 0));
+            || (!request.getChangesOnly()
+                && (!hasNames() || own.getMentionsCount() + own.getSoaChangesCount() > 0));
     return matches ? Optional.of(own) : Optional.empty();
   }
 
   private AuditEntry atNames(AuditEntry entry) {
-    AuditEntry.Builder own = entry.toBuilder().clearChanges().clearMentions();
+    AuditEntry.Builder own = entry.toBuilder().clearChanges().clearMentions().clearSoaChanges();
+    entry.getSoaChangesList().stream()
+        .filter(it -> isAsked(it.getZone()))
+        .forEach(own::addSoaChanges);
     for (JournalChange change : entry.getChangesList()) {
       List<String> asked = change.getNamesList().stream().filter(this::isAsked).toList();
       if (!asked.isEmpty()) {

@@ -1,6 +1,17 @@
 // The audit log, from the journal: search by words, name and time, and follow new entries. The address holds the search.
 import { absolute, chosenSpan, field, filterForm, filters, setFilters, spanFields } from './filters.js';
-import { author, changedNames, changedRecords, failOverCause, followJournal, journalTable, otherChanges, reasonOf, selection } from './journal.js';
+import {
+  author,
+  changedNames,
+  changedRecords,
+  failOverCause,
+  followJournal,
+  journalTable,
+  otherChanges,
+  reasonOf,
+  selection,
+  shownChanges,
+} from './journal.js';
 import { badge, inWholeSeconds, subjects, tags, when } from './parts.js';
 
 const { div, form, h1, input, label } = tags;
@@ -36,7 +47,7 @@ export function start(initial, set) {
 }
 
 function result(entry) {
-  const shown = (entry.changes || []).slice(0, CHANGES_SHOWN);
+  const shown = shownChanges(entry, CHANGES_SHOWN);
   return [
     entry.accepted && entry.result,
     (entry.refusals || !entry.accepted) &&

@@ -125,6 +125,18 @@ export const failOverCause = ({ reason, down = [] }) => [reason, down.map(({ val
 
 export const changedRecords = ({ before, after }) => difference(before, after);
 
+function withSoa({ fields, serial }) {
+  const { primaryNameServer, responsibleMailbox, refreshSeconds = 0, retrySeconds = 0, expireSeconds = 0, minimumSeconds = 0 } = fields;
+  const value = [primaryNameServer, responsibleMailbox, serial, refreshSeconds, retrySeconds, expireSeconds, minimumSeconds].join(' ');
+  return { recordSets: [{ type: 'SOA', ttlSeconds: fields.ttlSeconds, values: [value] }] };
+}
+
+// The first changes of an entry. Each change of an SOA comes on top, in the form of a change of its zone's apex.
+export const shownChanges = ({ changes = [], soaChanges = [] }, limit) => [
+  ...soaChanges.slice(0, limit).map(({ zone, before, after }) => ({ names: [zone], before: withSoa(before), after: withSoa(after) })),
+  ...changes.slice(0, limit),
+];
+
 // The further names are one text, because a link for each of thousands would slow the page down.
 export const changedNames = ({ names }) => [
   names.slice(0, NAMES_SHOWN).map(name => div({}, endpointLink(name))),
@@ -132,8 +144,8 @@ export const changedNames = ({ names }) => [
 ];
 
 // The note on the names that an entry has changed beside those in `shown`.
-export function otherChanges({ changesUnknown, unchanged, changedNameCount = 0 }, shown) {
-  const others = changedNameCount - shown.reduce((sum, { names }) => sum + names.length, 0);
+export function otherChanges({ changesUnknown, unchanged, changedNameCount = 0, soaChanges = [] }, shown) {
+  const others = changedNameCount + soaChanges.length - shown.reduce((sum, { names }) => sum + names.length, 0);
   return changesUnknown && !unchanged
     ? div({ class: 'gap' }, 'No journal has the changes of this entry.')
     : others > 0 && div({ class: 'quiet' }, `Other names that changed in this step: ${others}. The page of each name shows its change.`);

@@ -4,7 +4,7 @@ import { actionButtons } from './actions.js';
 import { command } from './advice.js';
 import { all, call, change, LOCAL, stream, unlessMissing } from './api.js';
 import { confirmation, outcome } from './dialog.js';
-import { changedNames, changedRecords, followJournal, journalTable, otherChanges } from './journal.js';
+import { changedNames, changedRecords, followJournal, journalTable, otherChanges, shownChanges } from './journal.js';
 import {
   badge,
   counted,
@@ -201,7 +201,7 @@ const enact = (generation, diff) => ({
 });
 
 function changeRows(entry) {
-  const shown = (entry.changes || []).slice(0, SHOWN);
+  const shown = shownChanges(entry, SHOWN);
   return [...shown.map(one => [when(entry.at), changedNames(one), changedRecords(one)]), otherChanges(entry, shown)].filter(Boolean);
 }
 
