@@ -41,6 +41,9 @@ public final class StoreClock {
   private final Duration timeout;
   private final AtomicReference<Reached> reached = new AtomicReference<>();
 
+  /// The latest time of day that this process has seen, allowing for the time that has passed.
+  private final AtomicReference<Reached> latestDay;
+
   /// The time of day at the last stamp for which a majority answered; absent before the first
   /// stamp. The stamp itself may be ahead, and each loss of the majority would add the tolerance to
   /// it again.
@@ -57,6 +60,7 @@ public final class StoreClock {
     this.nanos = nanos;
     this.members = members;
     this.timeout = timeout;
+    this.latestDay = new AtomicReference<>(new Reached(wall.instant(), nanos.getAsLong()));
     this.reached.set(new Reached(Instant.EPOCH, nanos.getAsLong()));
   }
 
@@ -116,6 +120,21 @@ public final class StoreClock {
   /// a median, because too few answer, it is this node's clock alone.
   public Instant timeOfDay() {
     return nearMedian(WallTime::shown);
+  }
+
+  /// The time of day, or the store's time if the clocks were set back while this process ran.
+  ///
+  /// The store's time goes on when all clocks are set back, so it is then the better guess of what
+  /// the rest of the world's clocks say. But it is also ahead, for months, after the clock of an
+  /// earlier leader was. A process that starts with such a lead cannot tell the two cases apart, so
+  /// the lead counts only as far as this process has seen the time of day go back.
+  public Instant timeDespiteSetBack() {
+    Instant day = timeOfDay();
+    long at = nanos.getAsLong();
+    Reached latest =
+        latestDay.updateAndGet(
+            seen -> new Reached(later(day, seen.stamp().plusNanos(at - seen.nanos())), at));
+    return later(day, earlier(now(), latest.stamp()));
   }
 
   private Instant nearMedian(Function<WallTime, Instant> time) {

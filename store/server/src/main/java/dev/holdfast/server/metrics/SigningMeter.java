@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -61,13 +62,13 @@ public final class SigningMeter {
   }
 
   private static double validityLeft(Replica replica) {
+    // Clocks that are behind delay the renewal, and would hide that by the same amount.
+    Instant now = replica.clock().timeDespiteSetBack();
     return signed(replica)
         .map(zone -> zone.signing().orElseThrow())
         .map(Signing::times)
         .mapToDouble(times ->
-            (double)
-                    Duration.between(replica.clock().timeOfDay(), times.firstExpiration())
-                        .toSeconds()
+            (double) Duration.between(now, times.firstExpiration()).toSeconds()
                 / times.validity().toSeconds())
         .min()
         .orElse(1);
