@@ -10,6 +10,7 @@ import dev.holdfast.dns.server.DnsServerTls;
 import dev.holdfast.dns.subnet.GeoIpFile;
 import dev.holdfast.dns.traffic.TrafficLists;
 import dev.holdfast.dns.traffic.TrafficSampler;
+import dev.holdfast.dns.transfer.ExposedCopies;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
@@ -273,6 +274,8 @@ public final class Node implements AutoCloseable {
     ExpiryMeter.bind(expiries, metrics);
     SecondaryNotifier secondaries =
         closing.add(Secondaries.notifier(running, addresses.dns(), replica, zones, keys::tsigKey));
+    ExposedCopies exposedCopies =
+        closing.add(Secondaries.exposedCopies(config, addresses.dns(), replica, zones));
     SecondaryMeter.bind(secondaries, metrics.registry());
     UpdateReports updateReports = new UpdateReports(replica.clock()::now);
     // The readiness needs the services, and exists before any port takes calls.
@@ -294,6 +297,7 @@ public final class Node implements AutoCloseable {
             expiries,
             refresher,
             secondaries::secondaries,
+            exposedCopies::secondaries,
             config.keys().resolver(),
             config.cluster(),
             currentMembers,
@@ -342,6 +346,7 @@ public final class Node implements AutoCloseable {
       views.reconfigure(next, dns);
       privateZones.reconfigure();
       Secondaries.reconfigure(secondaries, next);
+      Secondaries.reconfigure(exposedCopies, next);
     });
     AccessInterceptor gate = gate(nodeTls, replica, authentication);
     List<ServerInterceptor> interceptors =

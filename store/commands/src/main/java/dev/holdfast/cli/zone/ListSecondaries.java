@@ -79,6 +79,7 @@ final class ListSecondaries extends ClusterCommand {
       case SECONDARY_STATE_AHEAD -> differing("ahead", secondary);
       case SECONDARY_STATE_FOREIGN -> differing("foreign", secondary);
       case SECONDARY_STATE_UNKNOWN -> differing("unknown", secondary);
+      case SECONDARY_STATE_EXPOSED -> differing("exposed", secondary);
       case SECONDARY_STATE_UNSPECIFIED, UNRECOGNIZED ->
           secondary.hasBehind() ? differing("behind", secondary) : "current";
     };

@@ -37,7 +37,9 @@ public record Secondary(
     /// The serials are equal and the nodes sign the zone, but the copy lacks their signature.
     FOREIGN,
     /// The secondary has never told its serial, or was current and no longer tells it.
-    UNKNOWN;
+    UNKNOWN,
+    /// The zone has become private, and the secondary answers for it from outside its networks.
+    EXPOSED;
 
     /// Whether nothing is known to be wrong.
     public boolean isFine() {

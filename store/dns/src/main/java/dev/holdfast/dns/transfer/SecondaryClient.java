@@ -9,6 +9,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.RRSIGRecord;
@@ -99,13 +102,16 @@ public final class SecondaryClient {
       query.addRecord(new OPTRecord(UDP_OCTETS, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
     }
     return send(query, secondary, resolver)
-        .thenApply(response -> soa(response.getSection(Section.ANSWER)));
+        .thenApply(
+            response -> soa(query.getQuestion().getName(), response.getSection(Section.ANSWER)));
   }
 
-  private static AnsweredSoa soa(List<Record> answer) {
+  /// A server that lacks the zone can answer with the SOA of its parent, if a wildcard there is a
+  /// CNAME to the apex.
+  private static AnsweredSoa soa(Name zone, List<Record> answer) {
     return new AnsweredSoa(
         answer.stream()
-            .filter(SOARecord.class::isInstance)
+            .filter(it -> it instanceof SOARecord && it.getName().equals(zone))
             .map(soa -> Serial.of(((SOARecord) soa).getSerial()))
             .findFirst()
             .orElseThrow(() -> new IllegalStateException("the answer has no SOA")),
@@ -177,6 +183,11 @@ public final class SecondaryClient {
   /// A secondary answers SERVFAIL for a zone that it knows but has not copied, or that has expired.
   static boolean lacksCopy(Throwable failure) {
     return cause(failure) instanceof ErrorResponse response && response.rcode == Rcode.SERVFAIL;
+  }
+
+  /// Whether no response has come.
+  static boolean isSilence(Throwable failure) {
+    return cause(failure) instanceof IOException || cause(failure) instanceof TimeoutException;
   }
 
   private static Throwable cause(Throwable failure) {

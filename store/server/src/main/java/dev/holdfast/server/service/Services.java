@@ -124,6 +124,7 @@ public final class Services {
       ExpiryMonitor expiries,
       Refresher refresher,
       Supplier<List<Secondary>> secondaries,
+      Supplier<List<Secondary>> exposedCopies,
       Optional<HostPort> resolver,
       String cluster,
       Supplier<Configuration> members,
@@ -174,7 +175,7 @@ public final class Services {
                     replica.standing().node(), node.members().get(), node.peers()));
     return new Services(
         List.of(
-            new ZoneService(changes, reads, headers, node.secondaries()),
+            new ZoneService(changes, reads, headers, node.secondaries(), node.exposedCopies()),
             new SigningService(
                 changes, reads, headers, encryption, new ExternalParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches, node.places()),

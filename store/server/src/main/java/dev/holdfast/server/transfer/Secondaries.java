@@ -1,5 +1,6 @@
 package dev.holdfast.server.transfer;
 
+import dev.holdfast.dns.transfer.ExposedCopies;
 import dev.holdfast.dns.transfer.SecondaryAddress;
 import dev.holdfast.dns.transfer.SecondaryClient;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
@@ -41,12 +42,33 @@ public final class Secondaries {
     SecondaryNotifier notifier =
         new SecondaryNotifier(
             zones,
-            () -> replica.standing().role() == ReplicaStatus.Role.LEADER,
+            () -> leads(replica),
             zone -> new Secondaries(config.get()).of(zone),
             zone -> catalogLimit(config.get(), replica.applied().state(), zone),
-            new SecondaryClient(own.stream().map(InetSocketAddress::getAddress).toList(), keys));
+            client(own, keys));
     reconfigure(notifier, config.get());
     return notifier;
+  }
+
+  /// Creates the watcher of the copies that a later configuration makes private.
+  public static ExposedCopies exposedCopies(
+      NodeConfig config, List<InetSocketAddress> own, Replica replica, Supplier<Zones> zones) {
+    ExposedCopies copies =
+        new ExposedCopies(zones, () -> leads(replica), client(own, TsigKeys.NONE));
+    reconfigure(copies, config);
+    return copies;
+  }
+
+  private static boolean leads(Replica replica) {
+    return replica.standing().role() == ReplicaStatus.Role.LEADER;
+  }
+
+  private static SecondaryClient client(List<InetSocketAddress> own, TsigKeys keys) {
+    return new SecondaryClient(own.stream().map(InetSocketAddress::getAddress).toList(), keys);
+  }
+
+  public static void reconfigure(ExposedCopies copies, NodeConfig config) {
+    copies.reconfigure(config.dns().clients().privateZones(), addresses(() -> config));
   }
 
   /// Lets `notifier` follow a changed configuration. It needs no thread until there is a secondary.

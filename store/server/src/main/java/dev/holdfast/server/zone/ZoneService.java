@@ -51,10 +51,12 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Creates, imports, reads, deletes and exports zones.
 public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
@@ -76,18 +78,22 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
   private final Reads reads;
   private final ResponseHeaders headers;
   private final Supplier<List<Secondary>> secondaries;
+  private final Supplier<List<Secondary>> exposedCopies;
 
   /// @param secondaries all zones at all secondaries, as this node knows them
+  /// @param exposedCopies the private zones for which outside secondaries still answer
   public ZoneService(
       Changes changes,
       Reads reads,
       ResponseHeaders headers,
-      Supplier<List<Secondary>> secondaries) {
+      Supplier<List<Secondary>> secondaries,
+      Supplier<List<Secondary>> exposedCopies) {
     this.changes = changes;
     this.imports = new ZoneImports(changes);
     this.reads = reads;
     this.headers = headers;
     this.secondaries = secondaries;
+    this.exposedCopies = exposedCopies;
   }
 
   @Override
@@ -205,9 +211,10 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
             .map(text -> Names.read(Field.of("zone"), text));
     var filled =
         page.fill(
-            secondaries.get().stream()
+            Stream.concat(secondaries.get().stream(), exposedCopies.get().stream())
                 .filter(one -> zone.map(one.zone()::equals).orElse(true))
                 .filter(one -> page.after().filter(key -> key(one).compareTo(key) <= 0).isEmpty())
+                .sorted(Comparator.comparing(ZoneService::key))
                 .iterator(),
             ZoneService::key,
             one -> Optional.of(message(one)));

@@ -29,6 +29,7 @@ const SECONDARY_STATES = {
   SECONDARY_STATE_BEHIND: ['bad', 'behind'],
   SECONDARY_STATE_AHEAD: ['bad', 'ahead'],
   SECONDARY_STATE_FOREIGN: ['bad', 'foreign'],
+  SECONDARY_STATE_EXPOSED: ['bad', 'exposed'],
 };
 
 const GUARD_SOURCES = { SOURCE_ALWAYS: ' (always on)', SOURCE_ZONE: ' (set for the zone)', SOURCE_ENDPOINT: ' (set for the apex only)' };

@@ -33,7 +33,7 @@ public final class SecondaryMessages {
             .setCurrentSerial(one.current().bits())
             .setState(state(one.state()))
             .setProblem(one.problem().isEmpty() ? cause(one.state()) : one.problem())
-            .setNextStep(one.state().isStuck() ? nextStep(one) : "");
+            .setNextStep(nextStep(one));
     one.serial().ifPresent(serial -> message.setSerial(serial.bits()));
     if (!one.state().isFine()) {
       message.setBehind(TimeMessages.message(one.behind()));
@@ -68,6 +68,7 @@ public final class SecondaryMessages {
       case AHEAD -> SecondaryState.SECONDARY_STATE_AHEAD;
       case FOREIGN -> SecondaryState.SECONDARY_STATE_FOREIGN;
       case UNKNOWN -> SecondaryState.SECONDARY_STATE_UNKNOWN;
+      case EXPOSED -> SecondaryState.SECONDARY_STATE_EXPOSED;
     };
   }
 
@@ -75,11 +76,22 @@ public final class SecondaryMessages {
     return switch (state) {
       case AHEAD -> "it transfers nothing while its serial is higher";
       case FOREIGN -> "its copy lacks the nodes' signatures, but has their serial";
+      case EXPOSED -> "the zone is private, but this outside secondary still answers for it";
       case CURRENT, NOTIFIED, BEHIND, UNKNOWN -> "";
     };
   }
 
   private static String nextStep(Secondary one) {
+    return switch (one.state()) {
+      case AHEAD, FOREIGN -> forcedTransfer(one);
+      case EXPOSED ->
+          "Warning: remove the private zone %s from the secondary %s. If that secondary should have the zone, add its address to the zone's networks in dns.private_zones."
+              .formatted(one.zone(), HostPort.of(one.address()));
+      case CURRENT, NOTIFIED, BEHIND, UNKNOWN -> "";
+    };
+  }
+
+  private static String forcedTransfer(Secondary one) {
     return one.raiseTo()
         .map(serial ->
             Advice.command(

@@ -1,0 +1,92 @@
+package dev.holdfast.dns.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.dns.tsig.TsigKeys;
+import dev.holdfast.dns.view.PrivateZones;
+import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.zone.Zones;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/// Goal: only a secondary that was notified of a zone is asked for it once the zone is private.
+class ExposedCopiesTest {
+  private static final PrivateZones PRIVATE =
+      new PrivateZones(Map.of(DomainName.of("corp."), List.of(Network.of("10.0.0.0/8"))));
+  private static final Zones WITH_ZONE =
+      TestZones.of("$ORIGIN corp.\n$TTL 60\n@ SOA ns host 1 60 60 600 60\n@ NS ns.test.\n");
+
+  private volatile Zones zones = WITH_ZONE;
+  private volatile boolean leads = true;
+
+  @AutoClose private final RecordingSecondary secondary = new RecordingSecondary(1);
+  @AutoClose private final RecordingSecondary stranger = new RecordingSecondary(1);
+
+  @AutoClose
+  private final ExposedCopies copies =
+      new ExposedCopies(
+          () -> zones,
+          () -> leads,
+          new SecondaryClient(List.of(InetAddress.getLoopbackAddress()), TsigKeys.NONE));
+
+  ExposedCopiesTest() throws SocketException {}
+
+  @Test
+  void aFollowerKeepsTheCopiesOfItsReloadUntilItLeads() {
+    leads = false;
+    makePrivate();
+    assertThat(copies.secondaries()).isEmpty();
+
+    leads = true;
+
+    assertThat(awaitListed()).containsExactly(secondary.address());
+    assertThat(secondary.notifies()).isEmpty();
+  }
+
+  @Test
+  void aZoneThatIsPublicAgainIsNotListed() {
+    makePrivate();
+    awaitListed();
+
+    copies.reconfigure(PrivateZones.NONE, _ -> List.of(secondary.address()));
+
+    assertThat(copies.secondaries()).isEmpty();
+  }
+
+  /// The copies are asked for in the order in which they were noted, so the stranger would be
+  /// first.
+  @Test
+  void aSecondaryDoesNotLearnTheNameOfAZoneThatWasPrivateBeforeItsCreation() {
+    zones = Zones.NONE;
+    copies.reconfigure(PrivateZones.NONE, _ -> List.of(stranger.address()));
+    copies.reconfigure(PRIVATE, _ -> List.of(secondary.address()));
+    zones = WITH_ZONE;
+
+    copies.reconfigure(PRIVATE, _ -> List.of());
+
+    assertThat(awaitListed()).containsExactly(secondary.address());
+  }
+
+  private void makePrivate() {
+    copies.reconfigure(PrivateZones.NONE, _ -> List.of(secondary.address()));
+    copies.reconfigure(PRIVATE, _ -> List.of());
+  }
+
+  private List<InetSocketAddress> awaitListed() {
+    return await()
+        .atMost(TestTimeouts.WAIT)
+        .until(copies::secondaries, it -> !it.isEmpty())
+        .stream()
+        .map(Secondary::address)
+        .toList();
+  }
+}
