@@ -59,7 +59,10 @@ class MissingDelegationTest {
 
   @Test
   void delegatedZoneNeedsNothing() {
-    assertThat(outer(endpoint(child, set("", "NS", "ns." + child)))).isEmpty();
+    assertThat(
+            outer(
+                endpoint(child, set("", "NS", "ns." + child)), address("ns." + child, "192.0.2.7")))
+        .isEmpty();
     assertThat(inner()).isEmpty();
   }
 }

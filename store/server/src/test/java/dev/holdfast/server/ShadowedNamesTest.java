@@ -5,11 +5,14 @@ import static dev.holdfast.server.Planner.endpoint;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.dns.review.Check;
 import dev.holdfast.dns.review.ShadowedName;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.RecordWarning;
+import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +49,19 @@ class ShadowedNamesTest {
 
   private static List<String> put(String name, String type, String value) {
     var request = PutRecordSetsRequest.newBuilder().addRecordSets(set(name, type, value));
-    return ONE.node().recordSets().putRecordSets(request.build()).getHeader().getWarningsList();
+    return losses(ONE.node().recordSets().putRecordSets(request.build()).getHeader());
   }
 
   private static List<String> diff(PlannedEndpoint... endpoints) {
     var request = DiffPlanRequest.newBuilder().setGeneration(ONE.planner().seal(endpoints));
-    return ONE.node().plans().diffPlan(request.build()).getHeader().getWarningsList();
+    return losses(ONE.node().plans().diffPlan(request.build()).getHeader());
+  }
+
+  private static List<String> losses(ResponseHeader header) {
+    return header.getRecordWarningsList().stream()
+        .filter(it -> it.getCheck().equals(Check.LOST_WILDCARD.id()))
+        .map(RecordWarning::getText)
+        .toList();
   }
 
   private static Zones zones() {
@@ -108,7 +118,7 @@ class ShadowedNamesTest {
         .hasSize(10)
         .last()
         .asString()
-        .contains("50 names");
+        .contains("50 warnings");
   }
 
   @Test

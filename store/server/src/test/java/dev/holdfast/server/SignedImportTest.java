@@ -105,11 +105,11 @@ class SignedImportTest {
             Type.SOA,
             3600,
             "ns1.example. hostmaster.example. 2026010101 7200 900 1209600 60");
-    Record nameServer = record(APEX, Type.NS, 60, "ns1.example.");
+    Record nameServer = record(APEX, Type.NS, 60, "ns1.example.net.");
     return new PlannedEndpoint[] {
       Planner.endpoint(
           "example.",
-          set("", "NS", "ns1.example."),
+          set("", "NS", "ns1.example.net."),
           set("", "DNSKEY", key.rdataToString()),
           signatures(signed, soa, nameServer, key)),
       Planner.endpoint(

@@ -126,11 +126,7 @@ final class ZoneFiles {
         contents.state(new FileSoa(read.soa(), Serial.of(read.serial())));
       }
       read.endpoints().forEach((owner, sets) -> addFromZoneFile(input, owner, sets));
-      read.remarks()
-          .forEach(remark ->
-              remarks.add(
-                  new PlanProblem(
-                      remark.position().file(), remark.position().line(), "", remark.reason())));
+      read.remarks().forEach(remark -> remarks.add(PlanProblem.of(remark)));
     } catch (InvalidZoneFileException invalid) {
       problems.addAll(invalid);
     }

@@ -5,6 +5,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.v1.OverviewServiceGrpc;
+import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.ResponseHeader;
 import io.grpc.CallOptions;
@@ -16,7 +17,11 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Prints notes on response headers that a person must not miss: that a change was made by an
 /// earlier request, what it may break elsewhere, and how old a local read may be.
@@ -27,6 +32,9 @@ final class ResponseNotes implements ClientInterceptor {
   private final Console console;
   private Optional<ResponseHeader> oldestLocal = Optional.empty();
   private RequestHeader firstTry = RequestHeader.getDefaultInstance();
+
+  /// The warnings of previews, which the change itself would print a second time.
+  private final Set<String> previewed = new HashSet<>();
 
   private volatile boolean wasDenied;
 
@@ -45,6 +53,9 @@ final class ResponseNotes implements ClientInterceptor {
     if (method.equals(OverviewServiceGrpc.getGetOverviewMethod())) {
       return next.newCall(method, options);
     }
+    boolean isPreview =
+        method.equals(OverviewServiceGrpc.getPreviewActionMethod())
+            || method.equals(PlanServiceGrpc.getPreviewPlanMethod());
     return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
       private volatile RequestHeader asked = RequestHeader.getDefaultInstance();
 
@@ -54,7 +65,8 @@ final class ResponseNotes implements ClientInterceptor {
             new SimpleForwardingClientCallListener<>(listener) {
               @Override
               public void onMessage(R response) {
-                header(response, ResponseHeader.class).ifPresent(answer -> check(asked, answer));
+                header(response, ResponseHeader.class)
+                    .ifPresent(answer -> check(asked, answer, isPreview));
                 super.onMessage(response);
               }
 
@@ -65,7 +77,7 @@ final class ResponseNotes implements ClientInterceptor {
                   wasDenied = true;
                 }
                 if (Failure.of(status.asRuntimeException(trailers)) instanceof Failure.Refused no) {
-                  no.header().ifPresent(answer -> check(asked, answer));
+                  no.header().ifPresent(answer -> check(asked, answer, isPreview));
                 }
                 super.onClose(status, trailers);
               }
@@ -104,14 +116,21 @@ final class ResponseNotes implements ClientInterceptor {
     }
   }
 
-  private synchronized void check(RequestHeader asked, ResponseHeader answer) {
+  private synchronized void check(RequestHeader asked, ResponseHeader answer, boolean isPreview) {
     // After a retry, the reported change may be this command's own.
     if (answer.getRepeat() && asked.getTriedFor().equals(firstTry.getTriedFor())) {
       console.note(
           "Request %s had been made before, at revision %d, and was not carried out again. Its result was:"
               .formatted(asked.getRequestId(), answer.getRevision()));
     }
-    answer.getWarningsList().forEach(console::note);
+    List<String> warnings = new ArrayList<>(answer.getWarningsList());
+    answer.getRecordWarningsList().stream()
+        .filter(it -> !console.isNews(it))
+        .forEach(it -> warnings.remove(it.getText()));
+    warnings.stream().filter(it -> !previewed.contains(it)).forEach(console::note);
+    if (isPreview) {
+      previewed.addAll(warnings);
+    }
     if (answer.hasAge()
         && oldestLocal.filter(older -> older.getRevision() < answer.getRevision()).isEmpty()) {
       oldestLocal = Optional.of(answer);

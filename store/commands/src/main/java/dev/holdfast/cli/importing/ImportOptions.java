@@ -1,7 +1,9 @@
 package dev.holdfast.cli.importing;
 
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.console.CommandException;
 import java.util.OptionalLong;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// How an import treats what is live already.
@@ -35,9 +37,10 @@ public final class ImportOptions {
   @Option(
       names = "--strict",
       description =
-          "Refuse a zone if its file has warnings. Default: print the warnings and import"
-              + " the zone.")
+          "Refuse a zone if the reader of its file has warnings, other than dropped-backslash. --fail-on-warnings refuses more. Default: print the warnings and import the zone.")
   private boolean strict;
+
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Option(
       names = "--freeze",
@@ -65,6 +68,10 @@ public final class ImportOptions {
 
   boolean dryRun() {
     return dryRun;
+  }
+
+  FailOnWarnings warnings() {
+    return warnings;
   }
 
   boolean strict() {

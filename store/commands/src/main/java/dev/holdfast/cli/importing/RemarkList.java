@@ -31,7 +31,10 @@ final class RemarkList {
         console.isJson()
             ? remarks.size()
             : Math.min(remarks.size(), Math.min(MAX_PER_FILE, MAX_TOTAL - listed));
-    remarks.subList(0, printed).forEach(remark -> console.note(remark.toString()));
+    for (Problem remark : remarks.subList(0, printed)) {
+      console.note(remark.toString());
+      remark.warning().ifPresent(console::warned);
+    }
     listed += printed;
     if (printed > 0 && printed < remarks.size()) {
       console.note(

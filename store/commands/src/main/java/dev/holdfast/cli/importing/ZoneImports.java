@@ -129,24 +129,32 @@ public record ZoneImports(
   /// Each zone is a change of its own, and so gets an override of its own.
   private Function<FoundZone, ZoneResult> importer(int zones) {
     overrides.check(header, options.dryRun());
+    options.warnings().requireChecks(client);
     KnownZones known = KnownZones.before(zones, client);
     return zone ->
         overrides.write(
             client,
             console,
-            header,
+            options.warnings().in(header),
             (attempt, ids) ->
                 new ZoneUpdate(new ZoneImport(client, attempt, ids), options, known)
                     .run(zone, "import of " + zone.file()));
   }
 
   private Optional<CommandException> refusal(FoundZone found) {
-    int remarks = found.zone().remarks().size();
-    if (options.strict() && remarks > 0) {
+    boolean refusesAll = options.warnings().isAsked();
+    long remarks =
+        found.zone().remarks().stream()
+            .filter(it -> refusesAll || (options.strict() && it.isStrict()))
+            .count();
+    if (remarks > 0) {
       return Optional.of(
           CommandException.refused(
-              "%s has %s, so --strict refuses it. Nothing was changed."
-                  .formatted(found.file(), Texts.counted(remarks, "warning"))));
+              "%s has %s, so %s refuses it. Nothing was changed."
+                  .formatted(
+                      found.file(),
+                      Texts.counted(remarks, "warning"),
+                      refusesAll ? "--fail-on-warnings" : "--strict")));
     }
     return FileSignatures.problem(found.zone())
         .map(problem ->

@@ -41,12 +41,13 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
             && ImportFreeze.ofImport(client(), found.zone().apex().toString()).isFrozen();
     try {
       List<DomainName> deleted = options.replace() ? deleted(difference) : List.of();
-      return new ZoneResult.Shown(
-          found,
-          difference,
-          Optional.empty(),
-          load.preview(
-              found.zone(), what, unsent(found, difference, Set.of()), deleted, unfreezes));
+      Optional<String> untried =
+          load.preview(found.zone(), what, unsent(found, difference, Set.of()), deleted, unfreezes);
+      if (untried.isPresent() && options.warnings().isAsked()) {
+        throw CommandException.refused(
+            "--fail-on-warnings refuses a zone that the store cannot review: " + untried.get());
+      }
+      return new ZoneResult.Shown(found, difference, Optional.empty(), untried);
     } catch (RefusedException | CommandException refused) {
       return new ZoneResult.Shown(found, difference, Optional.of(refused), Optional.empty());
     }
@@ -130,6 +131,8 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
           load.run(found.zone(), what, generation, unsent(found, before, elsewhere), deleted);
       return new ZoneResult.Live(found, before, response, true, leftOut);
     } catch (RefusedException refused) {
+      // This refusal comes before the store touches the plan.
+      sent &= !refused.names("fail-on-warnings");
       if (refused.names("stale-generation")) {
         throw CommandException.refused(
             "%s was changed by another client during its import. Nothing was imported; run the command again."

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.holdfast.agents.planfile.check.PlanCheck;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  holdfast plan check plans/",
-      "  holdfast plan check config.yaml --strict --output json",
+      "  holdfast plan check config.yaml --fail-on-warnings --output json",
       PlanFileOptions.EXAMPLE
     })
 final class CheckPlanFiles implements Callable<Integer> {
@@ -49,8 +50,13 @@ final class CheckPlanFiles implements Callable<Integer> {
           "Plan files, directories of plan files, or configuration files of octoDNS. Each is checked by itself.")
   private List<Path> places = new ArrayList<>();
 
-  @Option(names = "--strict", description = "Also exit with 1 if there is a warning.")
+  @Option(
+      names = "--strict",
+      description =
+          "Also exit with 1 if there is a warning, except for the checks that release 0.5.0 lacks. --fail-on-warnings includes those.")
   private boolean isStrict;
+
+  @Mixin private FailOnWarnings failing = new FailOnWarnings();
 
   @Option(
       names = "--output",
@@ -79,7 +85,9 @@ final class CheckPlanFiles implements Callable<Integer> {
       names += check.contents().endpoints().size();
       zones += check.contents().zones().size();
     }
-    boolean passes = errorCount == 0 && (!isStrict || warnings.isEmpty());
+    boolean passes =
+        errorCount == 0
+            && warnings.stream().noneMatch(it -> failing.isAsked() || (isStrict && it.isStrict()));
     console.out().println(console.isJson() ? json(passes) : text());
     console.out().flush();
     return (passes ? ExitCode.DONE : ExitCode.REFUSED).code();
@@ -134,6 +142,12 @@ final class CheckPlanFiles implements Callable<Integer> {
       one.addProperty("line", problem.line());
       one.addProperty("key", problem.key());
       one.addProperty("reason", problem.reason());
+      problem
+          .warning()
+          .ifPresent(it -> {
+            one.addProperty("check", it.check().id());
+            one.addProperty("name", it.owner().toString());
+          });
       array.add(one);
     }
     return array;

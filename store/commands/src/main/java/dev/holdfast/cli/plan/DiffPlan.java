@@ -6,6 +6,7 @@ import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ConsistencyOptions;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -100,12 +101,14 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   private long generation;
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
+    warnings.requireChecks(client);
     try {
       generation = Long.parseLong(plan);
     } catch (NumberFormatException _) {
@@ -163,6 +166,9 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     review.unjudged().ifPresent(why -> console.note("The store cannot judge the files: " + why));
     CatchAllWarnings.of(review.diff().getEndpointsList()).ifPresent(console::note);
     console.show(review.diff(), () -> text(console, review));
+    if (warnings.isAsked()) {
+      PlanWarnings.refuseAny(source, files, review, client, console);
+    }
     return review.refusedCount() == 0 && review.diff().getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;
@@ -217,6 +223,9 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
             console.format() == OutputFormat.markdown
                 ? comment(whole)
                 : DiffText.of(generation, whole, atomic) + next(whole));
+    if (warnings.isAsked()) {
+      PlanWarnings.refuseAny(whole.getHeader().getRecordWarningsCount());
+    }
     return whole.getWouldRefuseCount() == 0 && whole.getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;

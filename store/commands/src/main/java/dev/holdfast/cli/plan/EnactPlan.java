@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import com.google.protobuf.ByteString;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -55,13 +56,14 @@ final class EnactPlan extends ClusterCommand {
   private ByteString reviewed = ByteString.EMPTY;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     EnactPlanRequest request =
         EnactPlanRequest.newBuilder()
-            .setHeader(change.header())
+            .setHeader(warnings.in(change.header()))
             .setGeneration(generation)
             .addAllEndpoints(names)
             .setAllEndpoints(names.isEmpty())

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.cli.console.Console;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,10 @@ final class FileNotes {
   private FileNotes() {}
 
   static void print(PlannedContents files, Console console) {
-    files.remarks().forEach(remark -> console.note(remark.toString()));
+    for (PlanProblem remark : files.remarks()) {
+      console.note(remark.toString());
+      remark.warning().ifPresent(console::warned);
+    }
     skipped(files.ignored()).ifPresent(console::note);
   }
 

@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
@@ -82,6 +83,7 @@ public final class RollBack extends ClusterCommand {
   private String type = "";
 
   @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
   @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Mixin private DryRun dryRun = new DryRun();
@@ -90,7 +92,7 @@ public final class RollBack extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     RollBackRequest.Builder request =
         RollBackRequest.newBuilder()
-            .setHeader(change.headerOfAct())
+            .setHeader(warnings.in(change.headerOfAct()))
             .addAllEndpoints(selection.names)
             .setType(type)
             .setLeaveUnfrozen(leaveUnfrozen)

@@ -6,6 +6,7 @@ import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SourceSubmission;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.BranchName;
 import dev.holdfast.cli.console.CommandException;
@@ -131,6 +132,7 @@ final class SubmitPlan extends ClusterCommand {
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   /// Whether the store itself keeps the plan whole, and not only this command's enactment.
   private boolean isAtomicPlan;
@@ -160,6 +162,11 @@ final class SubmitPlan extends ClusterCommand {
     } else if (!nameServers.isEmpty() && !goesBack) {
       // Refused files must not create their zones.
       SourceSubmitter.refuse(OutdatedFiles.of(findSource(console, files), client), false);
+    }
+    if (warnings.isAsked()) {
+      warnings.requireChecks(client);
+      PlanWarnings.refuseAny(
+          source, contents, review(client, console, files, contents), client, console);
     }
     if (!nameServers.isEmpty()) {
       createZones(client, console, contents, why);
@@ -193,6 +200,21 @@ final class SubmitPlan extends ClusterCommand {
         Enactments.show(console, plan.getGeneration(), enact(client, console, plan, why, false));
     soas.write(code == ExitCode.DONE, why, console::note);
     return code;
+  }
+
+  /// Only the files of a source retire the names that they lack.
+  private FileReview review(
+      HoldfastClient client, Console console, PlanFileReader files, PlannedContents contents)
+      throws IOException {
+    return FileReview.of(
+        contents,
+        new SubmittedFiles(client, resolvers.addresses(), _ -> {}).withDefinitions(contents),
+        MissingZones.awaited(files, contents, client, console),
+        sourceName.isPresent() ? contents.zones() : List.of(),
+        files.findSource(sourceName, branch, ReadOptions.getDefaultInstance(), _ -> {}),
+        false,
+        ReadOptions.getDefaultInstance(),
+        client);
   }
 
   private FoundSource findSource(Console console, PlanFileReader files) throws IOException {

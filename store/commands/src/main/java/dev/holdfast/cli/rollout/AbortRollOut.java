@@ -3,6 +3,7 @@ package dev.holdfast.cli.rollout;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
@@ -35,6 +36,7 @@ public final class AbortRollOut extends ClusterCommand {
   private String zone = "";
 
   @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Mixin private DryRun dryRun = new DryRun();
 
@@ -43,7 +45,7 @@ public final class AbortRollOut extends ClusterCommand {
     long id = RollOutCommands.withRollOut(client, zone).getRollout().getId();
     var request =
         AbortRollOutRequest.newBuilder()
-            .setHeader(change.headerOfAct())
+            .setHeader(warnings.in(change.headerOfAct()))
             .setZone(zone)
             .setId(id)
             .build();

@@ -2,6 +2,7 @@ package dev.holdfast.cli.zone;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Seconds;
@@ -50,13 +51,14 @@ final class CreateZone extends ClusterCommand {
 
   @Mixin private SoaOptions soa = new SoaOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     CreateZoneRequest.Builder request =
         NewZone.request(
                 zone, TypedValues.read("--name-server", RecordType.NS, nameServers), ttlSeconds)
-            .setHeader(change.header());
+            .setHeader(warnings.in(change.header()));
     soa.applyTo(request.getSoaBuilder());
     CreateZoneResponse response = client.zones().create(request.build());
     console.show(

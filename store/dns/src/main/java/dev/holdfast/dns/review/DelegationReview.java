@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Finds the name servers of one zone that lack their address, and the records that a delegation or
 /// a DNAME keeps from being answered.
@@ -30,62 +32,95 @@ public final class DelegationReview<R> {
     /// Whether the name may have an address that is not among the reviewed records.
     boolean isManagedElsewhere(DomainName server);
 
-    void report(Finding finding);
+    /// Each warning has a type. Its cause is the delegation, DNAME or name server concerned.
+    void report(Warning warning);
   }
 
-  /// A fault of the record set of `type` at `owner`.
-  ///
-  /// @param cause the delegation, DNAME or name server that the fault is about
-  /// @param format the same for all findings of one kind
-  public record Finding(
-      DomainName owner, RecordType type, DomainName cause, String format, List<Object> values) {}
-
   private final DomainName apex;
-  private final Map<DomainName, R> owners;
+  private final Function<DomainName, R> lookup;
   private final Subject<R> subject;
 
   /// Addresses below a delegation that do not belong to its own name servers. They may still be
   /// glue for another delegation.
-  private final SortedMap<DomainName, Finding> strayAddresses = new TreeMap<>();
+  private final SortedMap<DomainName, Warning> strayAddresses = new TreeMap<>();
 
   /// The name servers that are known to have an address. Most serve many delegations, and need only
   /// one check.
   private final Set<Rdata> reachable = new HashSet<>();
 
-  /// @param owners in canonical order
-  public DelegationReview(DomainName apex, Map<DomainName, R> owners, Subject<R> subject) {
+  /// @param lookup returns the records of a name in the zone, or null
+  public DelegationReview(DomainName apex, Function<DomainName, R> lookup, Subject<R> subject) {
     this.apex = apex;
-    this.owners = owners;
+    this.lookup = lookup;
     this.subject = subject;
   }
 
-  public void run() {
-    // The delegation or DNAME that hides the following names. A DNAME has no servers.
-    Optional<DomainName> above = Optional.empty();
-    List<Rdata> servers = List.of();
+  /// Reviews the whole zone.
+  ///
+  /// @param owners in canonical order
+  public void run(Map<DomainName, R> owners) {
+    Optional<Cut> above = Optional.empty();
     for (Map.Entry<DomainName, R> entry : owners.entrySet()) {
       DomainName owner = entry.getKey();
-      R records = entry.getValue();
-      if (above.isEmpty() || !owner.isBelow(above.get())) {
-        List<Rdata> own = subject.nameServers(records);
-        own.forEach(server -> checkAddress(owner, server));
-        servers = owner.equals(apex) ? List.of() : own;
-        boolean hides = !servers.isEmpty() || subject.has(records, RecordType.DNAME);
-        above = hides ? Optional.of(owner) : Optional.empty();
-      } else if (servers.isEmpty() && !subject.types(records).isEmpty()) {
-        subject.report(
-            new Finding(
-                owner,
-                subject.types(records).getFirst(),
-                above.get(),
-                "%s is never answered: it lies below the DNAME at %s",
-                List.of(owner, above.get())));
-      }
-      if (!servers.isEmpty()) {
-        reportHidden(owner, records, above.orElseThrow(), servers);
-      }
+      above = check(owner, entry.getValue(), above.filter(cut -> owner.isBelow(cut.name())));
     }
-    reportStrayAddresses();
+    if (!strayAddresses.isEmpty()) {
+      for (R records : owners.values()) {
+        subject
+            .nameServers(records)
+            .forEach(it -> strayAddresses.remove(DomainName.fromWire(it.toBytes())));
+      }
+      strayAddresses.values().forEach(subject::report);
+    }
+  }
+
+  /// Reviews one name that has records.
+  ///
+  /// @param isNameServer whether any NS record of the zone points to a name
+  void runAt(DomainName owner, Predicate<DomainName> isNameServer) {
+    Optional<Cut> above = Optional.empty();
+    for (int labels = apex.labelCount(); labels < owner.labelCount() && above.isEmpty(); labels++) {
+      DomainName name = owner.ancestor(labels);
+      R records = lookup.apply(name);
+      above = records == null ? Optional.empty() : cutAt(name, records);
+    }
+    var _ = check(owner, lookup.apply(owner), above);
+    if (strayAddresses.containsKey(owner) && !isNameServer.test(owner)) {
+      subject.report(strayAddresses.get(owner));
+    }
+  }
+
+  /// A delegation or a DNAME, which hides the names below it. A DNAME has no servers.
+  private record Cut(DomainName name, List<Rdata> servers) {}
+
+  private Optional<Cut> cutAt(DomainName owner, R records) {
+    List<Rdata> servers = owner.equals(apex) ? List.of() : subject.nameServers(records);
+    return !servers.isEmpty() || subject.has(records, RecordType.DNAME)
+        ? Optional.of(new Cut(owner, servers))
+        : Optional.empty();
+  }
+
+  /// @param above the highest cut above `owner`
+  /// @return the highest cut at or above `owner`
+  private Optional<Cut> check(DomainName owner, R records, Optional<Cut> above) {
+    if (above.isEmpty()) {
+      subject.nameServers(records).forEach(server -> checkAddress(owner, server));
+    } else if (above.get().servers().isEmpty() && !subject.types(records).isEmpty()) {
+      subject.report(
+          Warning.of(
+              Check.NEVER_ANSWERED,
+              owner,
+              subject.types(records).getFirst(),
+              above.get().name(),
+              "%s is never answered: it lies below the DNAME at %s",
+              owner,
+              above.get().name()));
+    }
+    Optional<Cut> cut = above.isPresent() ? above : cutAt(owner, records);
+    if (cut.isPresent() && !cut.get().servers().isEmpty()) {
+      reportHidden(owner, records, cut.get().name(), cut.get().servers());
+    }
+    return cut;
   }
 
   /// At and below a cut, only the delegation itself and its glue are answered.
@@ -95,21 +130,25 @@ public final class DelegationReview<R> {
         if (!servers.contains(Rdata.of(owner.toWire()))) {
           strayAddresses.putIfAbsent(
               owner,
-              new Finding(
+              Warning.of(
+                  Check.NEVER_ANSWERED,
                   owner,
                   type,
                   cut,
                   "the address of %s is never answered: it lies below a delegation, and no name server has this name",
-                  List.of(owner)));
+                  owner));
         }
       } else if (!owner.equals(cut) || !belongsAtCut(type)) {
         subject.report(
-            new Finding(
+            Warning.of(
+                Check.NEVER_ANSWERED,
                 owner,
                 type,
                 cut,
                 "%s of %s is never answered: the name servers of %s answer for it",
-                List.of(type, owner, cut)));
+                type,
+                owner,
+                cut));
       }
     }
   }
@@ -119,18 +158,6 @@ public final class DelegationReview<R> {
         || type.equals(RecordType.DS)
         || type.equals(RecordType.NSEC)
         || type.equals(RecordType.RRSIG);
-  }
-
-  private void reportStrayAddresses() {
-    if (strayAddresses.isEmpty()) {
-      return;
-    }
-    for (R records : owners.values()) {
-      subject
-          .nameServers(records)
-          .forEach(it -> strayAddresses.remove(DomainName.fromWire(it.toBytes())));
-    }
-    strayAddresses.values().forEach(subject::report);
   }
 
   private void checkAddress(DomainName zone, Rdata value) {
@@ -144,21 +171,25 @@ public final class DelegationReview<R> {
       }
     } else if (has(server, RecordType.CNAME)) {
       subject.report(
-          new Finding(
+          Warning.of(
+              Check.TARGET_IS_CNAME,
               zone,
               RecordType.NS,
               server,
               "the name server %s of %s is a CNAME; an NS record must point to a name with A or AAAA records",
-              List.of(server, zone)));
+              server,
+              zone));
     } else if (!isBelowOtherCut(server, zone) && !hasWildcardAddress(server)) {
       subject.report(
-          new Finding(
+          Warning.of(
+              Check.TARGET_WITHOUT_ADDRESS,
               zone,
               RecordType.NS,
               server,
               "the name server %s of %s has no address; add its A or AAAA record"
                   + (server.isWithin(zone) && !zone.equals(apex) ? " as glue" : ""),
-              List.of(server, zone)));
+              server,
+              zone));
     }
   }
 
@@ -187,7 +218,7 @@ public final class DelegationReview<R> {
   }
 
   private boolean hasRecords(DomainName name) {
-    R records = owners.get(name);
+    R records = lookup.apply(name);
     return records != null && !subject.types(records).isEmpty();
   }
 
@@ -196,7 +227,7 @@ public final class DelegationReview<R> {
   }
 
   private boolean has(DomainName name, RecordType type) {
-    R records = owners.get(name);
+    R records = lookup.apply(name);
     return records != null && subject.has(records, type);
   }
 }

@@ -27,12 +27,6 @@ import java.util.function.Predicate;
 ///   but no address
 public record ShadowedName(DomainName name, DomainName wildcard, DomainName cause) {
 
-  /// The names that have lost their address through a change of the endpoints `changed`.
-  public static List<ShadowedName> byChange(
-      Zones before, Zones after, Iterable<DomainName> changed) {
-    return byChange(before, owner -> after.at(owner).wanted(), changed);
-  }
-
   /// The names that would lose their address through a change, each once and in canonical order.
   ///
   /// @param after returns the contents of any endpoint after the change
@@ -107,6 +101,12 @@ public record ShadowedName(DomainName name, DomainName wildcard, DomainName caus
         .flatMap(zone -> zone.firstAnswering(name).map(first -> by(first.getKey(), zone)))
         .filter(all -> all.stream().anyMatch(it -> it.name.equals(name)))
         .isPresent();
+  }
+
+  /// @param format has the [#text] as its one value
+  public Warning warning(String format, Predicate<DomainName> isReadable) {
+    return new Warning(
+        Check.LOST_WILDCARD, name, Optional.empty(), name, format, List.of(text(isReadable)));
   }
 
   /// The finding and its remedy, without a final full stop.

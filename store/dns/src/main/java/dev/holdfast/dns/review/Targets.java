@@ -3,6 +3,7 @@ package dev.holdfast.dns.review;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Hosts;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -21,7 +22,7 @@ public final class Targets {
 
   private Targets() {}
 
-  /// Returns empty if records of this type have no target.
+  /// Returns empty if records of this type have no target, or the value is malformed.
   public static Optional<DomainName> of(RecordType type, Rdata value) {
     int offset =
         switch (type.code()) {
@@ -30,9 +31,7 @@ public final class Targets {
           case 33 -> 6; // SRV
           default -> -1;
         };
-    return offset < 0
-        ? Optional.empty()
-        : Optional.of(DomainName.fromWire(value.toBytes(), offset));
+    return offset < 0 ? Optional.empty() : Hosts.nameAt(value.toBytes(), offset);
   }
 
   /// Describes a target that is a valid name only by accident, and gives the remedy.

@@ -1,10 +1,8 @@
 package dev.holdfast.dns.text;
 
-import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordType;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Finds values that are valid, but probably do not mean what their author wants. Plan files,
@@ -50,22 +48,6 @@ public final class ValueReview {
     }
   }
 
-  /// Why the API's reading of a valid value may not be the intended one.
-  public static Optional<String> warning(RecordType type, String value) {
-    if (isUnquotedText(type, value) && value.strip().chars().anyMatch(Character::isWhitespace)) {
-      String read = RdataText.print(type, RdataText.parse(type, value));
-      return Optional.of(
-              "'%s' is read as %s, without its spaces; put the text in double quotes"
-                  .formatted(Excerpt.of(value), Excerpt.of(read)))
-          .filter(_ -> read.contains("\" \""));
-    }
-    return relativeNames(type, value).stream()
-        .findFirst()
-        .map(name ->
-            "'%s' lacks its final dot, and is read as the fully qualified name '%s.'"
-                .formatted(name, name.equals("@") ? "" : name));
-  }
-
   /// The mailbox of an SOA record for an email address (RFC 1035, section 8). Other text stays as
   /// it is.
   public static String mailbox(String address) {
@@ -77,7 +59,7 @@ public final class ValueReview {
             + address.substring(at + 1);
   }
 
-  private static boolean isUnquotedText(RecordType type, String value) {
+  public static boolean isUnquotedText(RecordType type, String value) {
     return isText(type) && !value.isBlank() && !QUOTED.matcher(value).lookingAt();
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.dns.zonefile;
 
+import dev.holdfast.dns.review.TextChecks;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.InvalidRecordException;
@@ -158,6 +159,8 @@ final class EntryInterpreter {
       return;
     }
     Rdata rdata = rdata(line);
+    TextChecks.droppedBackslash(name, line.type(), line.rdata())
+        .ifPresent(it -> remarks.add(position, it));
     int ttlSeconds = reading.ttls().of(line.ttlSeconds());
     int taken = reading.zone().add(position, name, line.type(), ttlSeconds, rdata);
     if (taken != ttlSeconds) {

@@ -1,12 +1,14 @@
 package dev.holdfast.dns.zonefile;
 
 import dev.holdfast.contract.Plural;
+import dev.holdfast.dns.review.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Collects remarks on records that were dropped, changed or look wrong in an accepted file. The
@@ -20,6 +22,7 @@ final class Remarks {
   private static final class Kind {
     private long total;
     private FilePosition last = new FilePosition("", 0);
+    private Optional<Warning> lastWarning = Optional.empty();
   }
 
   private final List<Problem> kept = new ArrayList<>();
@@ -28,11 +31,21 @@ final class Remarks {
 
   /// Adds a remark. Remarks with the same `format` are of the same kind.
   void add(FilePosition position, String format, Object... values) {
+    add(position, Optional.empty(), format, values);
+  }
+
+  void add(FilePosition position, Warning warning) {
+    add(position, Optional.of(warning), warning.format(), warning.values().toArray());
+  }
+
+  private void add(
+      FilePosition position, Optional<Warning> warning, String format, Object[] values) {
     Kind kind = kinds.computeIfAbsent(format, _ -> new Kind());
     kind.total++;
     kind.last = position;
+    kind.lastWarning = warning;
     if (kind.total <= LIMIT) {
-      kept.add(new Problem(position, format.formatted(values)));
+      kept.add(new Problem(position, format.formatted(values), warning));
     }
   }
 
@@ -52,7 +65,8 @@ final class Remarks {
         remarks.add(
             new Problem(
                 kind.last,
-                Plural.format("the last of %d more such {remark|remarks}", kind.total - LIMIT)));
+                Plural.format("the last of %d more such {remark|remarks}", kind.total - LIMIT),
+                kind.lastWarning));
       }
     }
     remarks.sort(

@@ -1,13 +1,12 @@
 package dev.holdfast.dns.zonefile;
 
 import dev.holdfast.dns.review.DelegationReview;
-import dev.holdfast.dns.review.Targets;
+import dev.holdfast.dns.review.DoubledZoneName;
+import dev.holdfast.dns.review.Warning;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /// Adds remarks on useless data in a valid zone: names that are never answered, unreachable name
@@ -26,8 +25,8 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
 
   void run() {
     remarkOnSignatures();
-    remarkOnNamesTwice();
-    new DelegationReview<>(apex, owners, this).run();
+    DoubledZoneName.of(apex).ifPresent(this::remarkOnNamesTwice);
+    new DelegationReview<>(apex, owners::get, this).run(owners);
   }
 
   private void remarkOnSignatures() {
@@ -41,44 +40,16 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
                 apex));
   }
 
-  /// Finds names that lack their final dot: `www.example.com` becomes
-  /// `www.example.com.example.com.`
-  private void remarkOnNamesTwice() {
-    if (apex.isRoot()) {
-      return;
-    }
-    DomainName twice;
-    try {
-      String name = apex.toString();
-      twice = DomainName.of(name + name);
-    } catch (InvalidRecordException tooLongToBeThere) {
-      return;
-    }
-    for (Map.Entry<DomainName, OwnerRecords> entry : owners.tailMap(twice, true).entrySet()) {
-      if (!entry.getKey().isWithin(twice)) {
-        break;
+  private void remarkOnNamesTwice(DoubledZoneName doubled) {
+    owners.forEach((owner, records) ->
+        doubled.inOwner(owner).ifPresent(it -> remarks.add(records.position(), it)));
+    owners.forEach((owner, records) -> {
+      for (CollectedSet set : records.sets()) {
+        for (Rdata value : set.rdata()) {
+          doubled.inTarget(owner, set.type(), value, owners::containsKey).ifPresent(this::report);
+        }
       }
-      remarks.add(
-          entry.getValue().position(),
-          "%s ends in the zone's name twice; is a final dot missing?",
-          entry.getKey());
-    }
-    owners.forEach(
-        (owner, records) -> records.sets().forEach(set -> remarkOnTargetsTwice(owner, set, twice)));
-  }
-
-  private void remarkOnTargetsTwice(DomainName owner, CollectedSet set, DomainName twice) {
-    for (Rdata rdata : set.rdata()) {
-      DomainName target = Targets.of(set.type(), rdata).orElse(DomainName.ROOT);
-      if (target.isWithin(twice) && !owners.containsKey(target)) {
-        remarks.add(
-            set.position(),
-            "%s of %s leads to %s, which ends in the zone's name twice; is a final dot missing?",
-            set.type(),
-            owner,
-            target);
-      }
-    }
+    });
   }
 
   @Override
@@ -102,9 +73,8 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
   }
 
   @Override
-  public void report(DelegationReview.Finding finding) {
-    FilePosition position =
-        owners.get(finding.owner()).find(finding.type()).orElseThrow().position();
-    remarks.add(position, finding.format(), finding.values().toArray());
+  public void report(Warning warning) {
+    CollectedSet set = owners.get(warning.owner()).find(warning.type().orElseThrow()).orElseThrow();
+    remarks.add(set.position(), warning);
   }
 }

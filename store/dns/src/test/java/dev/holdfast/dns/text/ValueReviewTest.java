@@ -3,7 +3,11 @@ package dev.holdfast.dns.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.dns.review.TextChecks;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +35,7 @@ class ValueReviewTest {
 
     assertThat(RdataText.print(type, RdataText.parse(type, ValueReview.typed(type, typed))))
         .isEqualTo(stored);
-    assertThat(ValueReview.warning(type, stored)).isEmpty();
+    assertThat(warnings(type, stored)).isEmpty();
   }
 
   @ParameterizedTest
@@ -45,10 +49,10 @@ class ValueReviewTest {
   void refusesANameWithoutADotAndWarnsOfItInTheApi(String type, String value, String name) {
     assertThatThrownBy(() -> ValueReview.typed(TypeText.parse(type), value))
         .hasMessageStartingWith("'%s' is not a fully qualified name", name);
-    assertThat(ValueReview.warning(TypeText.parse(type), value))
-        .get()
+    assertThat(warnings(TypeText.parse(type), value))
+        .singleElement()
         .asString()
-        .startsWith("'" + name + "' lacks its final dot");
+        .contains("'" + name + "' lacks its final dot");
   }
 
   @ParameterizedTest
@@ -60,5 +64,11 @@ class ValueReviewTest {
   })
   void writesAnEmailAddressAsAName(String address, String mailbox) {
     assertThat(ValueReview.mailbox(address)).isEqualTo(mailbox);
+  }
+
+  private static List<String> warnings(RecordType type, String value) {
+    List<String> found = new ArrayList<>();
+    TextChecks.checkTyped(DomainName.of("example."), type, value, it -> found.add(it.text()));
+    return found;
   }
 }

@@ -1,13 +1,12 @@
 package dev.holdfast.server.change;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.dns.subnet.GeoIpTable;
-import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Times;
@@ -36,6 +35,7 @@ import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.call.WaitLimit;
 import dev.holdfast.server.effect.ActionCommands;
+import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.tracing.ChangeSpans;
 import dev.holdfast.server.translation.RequestKeys;
@@ -47,7 +47,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +58,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Submits changes to the replicated log, and returns their outcomes. Every service that changes
 /// the store goes through this class. It runs on the leader, because other nodes forward such
@@ -69,6 +70,8 @@ import java.util.function.Supplier;
 /// be under way.
 public final class Changes {
 
+  private static final Logger LOG = LoggerFactory.getLogger(Changes.class);
+
   private static final Duration RETRY_AFTER = Duration.ofMillis(200);
 
   /// How far the clocks of two leaders may differ without harm. One leader's clock stamps the
@@ -78,29 +81,19 @@ public final class Changes {
   private final Replica replica;
   private final RequestedEffects effects;
   private final ResponseHeaders headers;
-  private final SecondaryLimits limits;
-  private final Supplier<GeoIpTable> places;
-  private final Supplier<InternalNetworks> internalNetworks;
+  private final Reviews reviews;
   private final Consumer<String> refusedRules;
   private final DenialLog denials = new DenialLog(System::nanoTime);
   private final Executor answering =
       new SerialExecutor(Executors.newVirtualThreadPerTaskExecutor());
 
-  /// @param limits checks changes against the limits of the zones' secondaries
   /// @param refusedRules receives the rule of every refusal
   public Changes(
-      Replica replica,
-      ResponseHeaders headers,
-      SecondaryLimits limits,
-      Supplier<GeoIpTable> places,
-      Supplier<InternalNetworks> internalNetworks,
-      Consumer<String> refusedRules) {
+      Replica replica, ResponseHeaders headers, Reviews reviews, Consumer<String> refusedRules) {
     this.replica = replica;
     this.effects = new RequestedEffects(replica);
     this.headers = headers;
-    this.limits = limits;
-    this.places = places;
-    this.internalNetworks = internalNetworks;
+    this.reviews = reviews;
     this.refusedRules = refusedRules;
   }
 
@@ -114,18 +107,57 @@ public final class Changes {
           ? this
           : new Accepted<>(outcome, header.toBuilder().addAllWarnings(more).build(), after);
     }
+
+    /// The change is made, so a failure of its review must not look like a failure of the change.
+    public Accepted<O> reviewed(Supplier<Warnings> review) {
+      try {
+        return new Accepted<>(outcome, review.get().addedTo(header), after);
+      } catch (RuntimeException failure) {
+        LOG.error("The record checks have failed for revision {}", header.getRevision(), failure);
+        return withWarnings(
+            List.of(
+                "Warning: the change is made, but its record checks have failed. The log of node %s has the cause."
+                    .formatted(header.getNodeId())));
+      }
+    }
   }
 
   /// Puts `command`, made from `message`, through the log and waits for the outcome.
   ///
   /// @param expected the type of the command's outcome if it is not refused
   public <O extends Outcome> Accepted<O> make(Message message, Command command, Class<O> expected) {
-    var header =
-        (RequestHeader) message.getField(message.getDescriptorForType().findFieldByName("header"));
+    RequestHeader header = header(message);
     Request request = request(message, header, command);
+    if (header.getFailOnWarnings() && !isAnswered(header)) {
+      refuseWarnings(message, request);
+    }
     return header.getWithEffect() && ActionCommands.isAct(message)
-        ? effects.around(request, () -> begin(request, expected).get())
-        : begin(request, expected).get();
+        ? effects.around(request, () -> begin(message, request, expected).get())
+        : begin(message, request, expected).get();
+  }
+
+  /// Tries the request on a copy of the state. If the store would refuse it, it goes on to the log,
+  /// which gives the refusal with its advice and remembers it.
+  private void refuseWarnings(Message message, Request request) {
+    judge(request);
+    SerialExecutor.pass();
+    State now = state();
+    if (Formats.of(request.command()) <= now.rules().format()) {
+      AppliedCommand act = AppliedCommand.tried(now, request.caller(), request.command(), now());
+      if (!act.isRefused()) {
+        reviews.ofTrial(message, act).refuse();
+      }
+    }
+  }
+
+  /// The header of any request that changes the store.
+  public static RequestHeader header(Message request) {
+    return (RequestHeader)
+        request.getField(request.getDescriptorForType().findFieldByName("header"));
+  }
+
+  public Reviews reviews() {
+    return reviews;
   }
 
   /// Puts `command`, made from `message`, through the log, and sends a response that has nothing
@@ -254,8 +286,8 @@ public final class Changes {
       Command command,
       Class<O> expected,
       Function<Accepted<O>, R> response) {
-    if (header.getWithEffect()) {
-      // Computing an effect must not hold up the responses to other callers.
+    if (header.getWithEffect() || header.getFailOnWarnings()) {
+      // An effect or a trial must not hold up the responses to other callers.
       caller.onNext(response.apply(make(message, command, expected)));
       caller.onCompleted();
       return;
@@ -265,6 +297,7 @@ public final class Changes {
     AsyncResponse<R> answer = new AsyncResponse<>(method, caller, request.caller(), id(request));
     WaitLimit timeout = WaitLimit.ofThisCall();
     ChangeSpans spans = ChangeSpans.begin(request);
+    State before = state();
     timeout
         .limit(replica.submit(request, timeout.left()))
         .whenCompleteAsync(
@@ -274,7 +307,7 @@ public final class Changes {
                     throw lost(request, timeout, spans, cause(failure));
                   }
                   spans.committed(committed);
-                  return response.apply(accepted(request, committed, expected));
+                  return response.apply(accepted(message, request, before, committed, expected));
                 }),
             answering);
   }
@@ -286,15 +319,22 @@ public final class Changes {
 
   /// Submits `request`, and returns a supplier that waits for its outcome.
   public <O extends Outcome> Supplier<Accepted<O>> begin(Request request, Class<O> expected) {
+    return begin(Empty.getDefaultInstance(), request, expected);
+  }
+
+  /// @param message has the values as they were typed, for the review
+  private <O extends Outcome> Supplier<Accepted<O>> begin(
+      Message message, Request request, Class<O> expected) {
     judge(request);
+    State before = state();
     WaitLimit timeout = WaitLimit.ofThisCall();
     ChangeSpans spans = ChangeSpans.begin(request);
     CompletableFuture<Committed> log = replica.submit(request, timeout.left());
-    return () -> accepted(request, commit(request, log, timeout, spans), expected);
+    return () -> accepted(message, request, before, commit(request, log, timeout, spans), expected);
   }
 
   private <O extends Outcome> Accepted<O> accepted(
-      Request request, Committed committed, Class<O> expected) {
+      Message message, Request request, State before, Committed committed, Class<O> expected) {
     State after = replica.applied().state();
     ResponseHeader header = headers.of(committed);
     Outcome stored =
@@ -307,17 +347,9 @@ public final class Changes {
     if (outcome instanceof Outcome.Refused refused) {
       throw Refusals.failure(refused, request.command(), after, header).toException();
     }
+    var act = new AppliedCommand(before, after, request.caller(), request.command(), outcome);
     return new Accepted<>(expected.cast(outcome), header, after)
-        .withWarnings(warnings(request.command(), after));
-  }
-
-  /// What an accepted command may break elsewhere.
-  public List<String> warnings(Command command, State after) {
-    List<String> all = new ArrayList<>(limits.warnings(command, after));
-    all.addAll(ProvinceWarnings.of(places.get(), () -> WrittenSet.of(command, after)));
-    all.addAll(ExposedVariants.warnings(internalNetworks.get(), WrittenSet.of(command, after)));
-    all.addAll(IgnoredRecords.warnings(command, after));
-    return all;
+        .reviewed(() -> reviews.ofAccepted(message, act, header.getRevision()));
   }
 
   /// Checks the caller's roles before the request enters the log, so that callers without a role

@@ -7,6 +7,7 @@ import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TtlText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.text.ValueFields;
+import dev.holdfast.dns.text.ValueReview;
 import dev.holdfast.dns.zonefile.TypedOwner;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
@@ -70,7 +71,8 @@ final class RecordSetForm {
       if (value.isPresent() && !seen.add(value.get())) {
         input.reject(row + ".0", "an earlier row has the same value");
       }
-      value.ifPresent(it -> set.addValues(RdataText.print(type, it)));
+      List<String> texts = rows.get(i);
+      value.ifPresent(it -> set.addValues(text(type, it, texts)));
     }
     List<String> weights = input.texts("weights");
     for (int i = 0; i < weights.size(); i++) {
@@ -115,6 +117,13 @@ final class RecordSetForm {
       }
     }
     return isValid ? input.read(row + ".0", () -> fields.join(texts)) : Optional.empty();
+  }
+
+  /// Text keeps the backslashes that were typed, so that the preview can warn of their loss.
+  private static String text(RecordType type, Rdata value, List<String> fields) {
+    return ValueReview.isText(type) && fields.getFirst().contains("\\")
+        ? ValueReview.typed(type, fields.getFirst())
+        : RdataText.print(type, value);
   }
 
   private static int weight(String text) {

@@ -15,6 +15,7 @@ import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.PreviewedImport;
+import dev.holdfast.v1.RecordWarning;
 import dev.holdfast.zone.Zone;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,6 +23,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The form that imports a zone file. It reads the file as `holdfast zone import` does, and has the
 /// node try the import on a copy of the store.
@@ -105,18 +109,26 @@ final class ZoneFileForm {
     if (input.hasProblems()) {
       return input.problems();
     }
+    List<RecordWarning> reviewed = List.of();
     if (difference.isAny()) {
-      var _ =
+      reviewed =
           api.ask(
-              PlanServiceGrpc.getPreviewPlanMethod(),
-              PreviewPlanRequest.newBuilder()
-                  .addAllEndpoints(request.getEndpointsList())
-                  .setZoneImport(previewedImport(bare, input))
-                  .build(),
-              caller.shown());
+                  PlanServiceGrpc.getPreviewPlanMethod(),
+                  PreviewPlanRequest.newBuilder()
+                      .addAllEndpoints(request.getEndpointsList())
+                      .setZoneImport(previewedImport(bare, input))
+                      .build(),
+                  caller.shown())
+              .getHeader()
+              .getRecordWarningsList();
     }
     return Map.of(
-        "request", request, "warnings", lines(read.remarks()), "difference", difference.json());
+        "request",
+        request,
+        "warnings",
+        warnings(read.remarks(), reviewed),
+        "difference",
+        difference.json());
   }
 
   /// The page gives `rules` and `endpoints` if the import is to be tried with such an override.
@@ -131,9 +143,31 @@ final class ZoneFileForm {
     return previewed.build();
   }
 
+  /// The reader's remarks, and then those warnings of the store that no remark has, with line 0.
+  private static List<?> warnings(List<Problem> remarks, List<RecordWarning> reviewed) {
+    Set<List<String>> remarked =
+        remarks.stream()
+            .flatMap(it -> it.warning().stream())
+            .map(it -> List.of(it.check().id(), it.owner().toString()))
+            .collect(Collectors.toSet());
+    return Stream.concat(
+            lines(remarks).stream(),
+            reviewed.stream()
+                .filter(it -> !remarked.contains(List.of(it.getCheck(), it.getName())))
+                .map(it -> Map.of("line", 0, "text", it.getText(), "check", it.getCheck())))
+        .toList();
+  }
+
   private static List<?> lines(List<Problem> problems) {
     return problems.stream()
-        .map(problem -> Map.of("line", problem.position().line(), "text", problem.reason()))
+        .map(problem ->
+            Map.of(
+                "line",
+                problem.position().line(),
+                "text",
+                problem.reason(),
+                "check",
+                problem.warning().map(it -> it.check().id()).orElse("")))
         .toList();
   }
 }

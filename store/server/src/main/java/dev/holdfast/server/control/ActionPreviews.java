@@ -1,5 +1,6 @@
 package dev.holdfast.server.control;
 
+import com.google.protobuf.Message;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.mapping.EndpointMessages;
@@ -13,8 +14,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
-import dev.holdfast.server.change.ValueWarnings;
-import dev.holdfast.server.change.WildcardWarnings;
+import dev.holdfast.server.change.Warnings;
 import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.effect.Effects;
@@ -22,7 +22,6 @@ import dev.holdfast.server.effect.RollBackScope;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.control.RollOutMessages;
 import dev.holdfast.server.translation.plan.PlanRequests;
 import dev.holdfast.server.translation.refusal.Refusals;
@@ -39,7 +38,6 @@ import dev.holdfast.zone.NameState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Carries out the acts of operators on a copy of the state. Any node can do so, and nothing enters
 /// the log.
@@ -66,14 +64,16 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
     if (response.getRefusalsCount() > 0) {
       return response.build();
     }
+    Message request = (Message) action.getAllFields().values().iterator().next();
+    Warnings warnings = changes.reviews().ofTrial(request, act);
+    if (response.addAllRefusals(refusals(request, warnings)).getRefusalsCount() > 0) {
+      return response.build();
+    }
     Effects.Result result = Effects.of(act);
     response
+        .setHeader(warnings.addedTo(response.getHeader()))
         .getHeaderBuilder()
-        .setEffect(result.effect())
-        .addAllWarnings(warnings(act))
-        .addAllWarnings(ValueWarnings.of(putSets(action, act.outcome())))
-        .addAllWarnings(
-            WildcardWarnings.of(act.command(), act.before(), act.after(), act.caller()));
+        .setEffect(result.effect());
     for (EndpointUpdate update : result.listed()) {
       response
           .addChangesBuilder()
@@ -110,7 +110,13 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
     RollBackScope.of(command, act.outcome(), act.after())
         .ifPresent(scope -> response.setScope(scope.message(state, act.caller())));
     if (response.getRefusalsCount() == 0) {
-      response.getHeaderBuilder().setEffect(Effects.of(act).effect()).addAllWarnings(warnings(act));
+      Warnings warnings = changes.reviews().ofTrial(request, act);
+      if (response.addAllRefusals(refusals(request, warnings)).getRefusalsCount() == 0) {
+        response
+            .setHeader(warnings.addedTo(response.getHeader()))
+            .getHeaderBuilder()
+            .setEffect(Effects.of(act).effect());
+      }
     }
     return response.build();
   }
@@ -143,18 +149,8 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
         .toList();
   }
 
-  private List<String> warnings(AppliedCommand act) {
-    return Stream.concat(
-            changes.warnings(act.command(), act.after()).stream(),
-            RestoredBackends.warnings(act.command(), act.outcome(), act.after(), act.caller())
-                .stream())
-        .toList();
-  }
-
-  private static List<dev.holdfast.v1.RecordSet> putSets(OperatorAction action, Outcome outcome) {
-    return outcome instanceof Outcome.Transacted made
-        ? RecordSetService.executed(action.getTransact(), made).getPutList()
-        : action.getPut().getRecordSetsList();
+  private static List<dev.holdfast.v1.Refusal> refusals(Message request, Warnings warnings) {
+    return Changes.header(request).getFailOnWarnings() ? warnings.refusals() : List.of();
   }
 
   private static Optional<DomainName> steeredZone(Command command) {

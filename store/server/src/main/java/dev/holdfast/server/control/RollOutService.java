@@ -17,7 +17,6 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.control.RollOutMessages;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AbortRollOutResponse;
@@ -179,12 +178,7 @@ public final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplB
     var moved = changes.make(request, command, Outcome.RollOutMoved.class);
     observer.onNext(
         AbortRollOutResponse.newBuilder()
-            .setHeader(
-                moved
-                    .withWarnings(
-                        RestoredBackends.warnings(
-                            command, moved.outcome(), moved.after(), CallerInterceptor.name()))
-                    .header())
+            .setHeader(moved.header())
             .setResult(RollOutMessages.result(moved.outcome()))
             .build());
     observer.onCompleted();

@@ -43,6 +43,10 @@ public record AppliedCommand(
     return new AppliedCommand(state, step.state(), caller, command, step.reply().outcome());
   }
 
+  public boolean isRefused() {
+    return outcome instanceof Outcome.Refused;
+  }
+
   /// The names that the caller may read.
   public Predicate<DomainName> readable() {
     return Permissions.mayRead(before, caller, Area.store())
@@ -67,7 +71,7 @@ public record AppliedCommand(
   }
 
   /// The names in the command, whether or not they change.
-  List<DomainName> named() {
+  public List<DomainName> named() {
     return switch (command) {
       case Command.GiveBack back -> back.names();
       case Command.Unfreeze(Command.Held.Endpoints(var names)) -> names;

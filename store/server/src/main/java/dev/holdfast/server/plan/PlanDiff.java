@@ -12,8 +12,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.server.call.CallerInterceptor;
-import dev.holdfast.server.change.WildcardWarnings;
+import dev.holdfast.server.change.Reviews;
+import dev.holdfast.server.change.Warnings;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.reason.ReasonText;
@@ -24,7 +24,6 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Verdict;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.NameState;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -137,7 +136,7 @@ record PlanDiff(
     };
   }
 
-  List<String> wildcardWarnings(Set<DomainName> retired) {
-    return WildcardWarnings.of(state, preview, endpoints, retired, CallerInterceptor.name());
+  Warnings warnings(Reviews reviews, Set<DomainName> retired) {
+    return reviews.ofPlan(state, command, preview, endpoints, retired);
   }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.change.Changes;
+import dev.holdfast.server.change.Warnings;
 import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
@@ -22,7 +23,6 @@ import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.Verdict;
 import io.grpc.stub.StreamObserver;
 import java.lang.ref.SoftReference;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class PlanDiffs {
   }
 
   StreamObserver<PreviewPlanRequest> preview(StreamObserver<DiffPlanResponse> observer) {
-    return PreviewStream.start(reads, headers, observer);
+    return PreviewStream.start(reads, headers, changes.reviews(), observer);
   }
 
   DiffPlanResponse diff(DiffPlanRequest request) {
@@ -68,17 +68,14 @@ final class PlanDiffs {
     if (!filled.nextToken().isEmpty()) {
       last = new SoftReference<>(judged);
     }
-    List<String> warnings = new ArrayList<>();
-    if (after.isEmpty()) {
-      warnings.addAll(changes.warnings(command, moment.state()));
-      warnings.addAll(judged.wildcardWarnings(Set.of()));
-    }
+    Warnings warnings =
+        after.isEmpty() ? judged.warnings(changes.reviews(), Set.of()) : new Warnings();
     DiffPlanResponse.Builder response =
         request.getWithOverride() && after.isEmpty()
             ? OverrideSearch.of(judged, moment.now()).toBuilder()
             : DiffPlanResponse.newBuilder();
     return response
-        .setHeader(headers.of(moment).toBuilder().addAllWarnings(warnings))
+        .setHeader(warnings.addedTo(headers.of(moment)))
         .addAllEndpoints(filled.messages())
         .setWouldEnactCount(endpoints.size() - preview.alreadyLiveCount() - preview.refusedCount())
         .setAlreadyLiveCount(preview.alreadyLiveCount())

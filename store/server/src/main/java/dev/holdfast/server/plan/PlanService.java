@@ -13,7 +13,6 @@ import dev.holdfast.server.effect.RollBackScope;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.read.WatchStarter;
-import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.plan.PlanMessages;
 import dev.holdfast.server.translation.plan.PlanRequests;
 import dev.holdfast.server.translation.refusal.Refusals;
@@ -178,11 +177,7 @@ public final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
             scope -> response.setScope(scope.message(back.after(), CallerInterceptor.name())));
     observer.onNext(
         response
-            .setHeader(
-                back.withWarnings(
-                        RestoredBackends.warnings(
-                            command, back.outcome(), back.after(), CallerInterceptor.name()))
-                    .header())
+            .setHeader(back.header())
             .setGeneration(back.outcome().generation())
             .setRolledBackCount(back.outcome().endpoints())
             .setFrozen(back.outcome().frozen())

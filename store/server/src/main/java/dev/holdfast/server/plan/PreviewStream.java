@@ -19,6 +19,8 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.ResponseStream;
+import dev.holdfast.server.change.Reviews;
+import dev.holdfast.server.change.Warnings;
 import dev.holdfast.server.control.AssumedOverride;
 import dev.holdfast.server.planner.PreviewedVersions;
 import dev.holdfast.server.read.Lookups;
@@ -60,6 +62,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
 
   private final Reads reads;
   private final ResponseHeaders headers;
+  private final Reviews reviews;
   private final SortedMap<DomainName, Command.Desired> endpoints = new TreeMap<>();
   private final SortedMap<DomainName, MissingNames.OfZone> missing = new TreeMap<>();
   private final PreviewedFiles.Builder described = PreviewedFiles.newBuilder();
@@ -76,14 +79,18 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
   /// The command of release 0.3.0 does not describe its files.
   private boolean isDescribed;
 
-  private PreviewStream(Reads reads, ResponseHeaders headers) {
+  private PreviewStream(Reads reads, ResponseHeaders headers, Reviews reviews) {
     this.reads = reads;
     this.headers = headers;
+    this.reviews = reviews;
   }
 
   static PreviewStream start(
-      Reads reads, ResponseHeaders headers, StreamObserver<DiffPlanResponse> observer) {
-    PreviewStream stream = new PreviewStream(reads, headers);
+      Reads reads,
+      ResponseHeaders headers,
+      Reviews reviews,
+      StreamObserver<DiffPlanResponse> observer) {
+    PreviewStream stream = new PreviewStream(reads, headers, reviews);
     Context.current().addListener(_ -> stream.received.complete(false), Runnable::run);
     ResponseStream.start(
         "PreviewPlan",
@@ -166,8 +173,9 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     }
     State state = moment.state().at(moment.now());
     if (zoneImport.isPresent()) {
-      checkImport(zoneImport.get(), state, headers.of(moment));
-      out.send(part.setHeader(headers.of(moment)).setImportAccepted(true).build());
+      Warnings warnings = checkImport(zoneImport.get(), state, headers.of(moment));
+      out.send(
+          part.setHeader(warnings.addedTo(headers.of(moment))).setImportAccepted(true).build());
       return;
     }
     Predicate<DomainName> isReadable = Lookups.readable(state);
@@ -220,14 +228,13 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     out.send(part.build());
   }
 
-  private void checkImport(PreviewedImport previewed, State state, ResponseHeader header) {
+  private Warnings checkImport(PreviewedImport previewed, State state, ResponseHeader header) {
     if (!previewed.hasAssumedOverride()) {
-      new ImportPreview(state, header).check(previewed, endpoints.values());
-      return;
+      return new ImportPreview(state, header, reviews).check(previewed, endpoints.values());
     }
     AssumedOverride assumed =
         AssumedOverride.in(state, previewed.getAssumedOverride(), state.clock(), header);
-    new ImportPreview(assumed.state(), header)
+    return new ImportPreview(assumed.state(), header, reviews)
         .check(
             previewed.toBuilder().setRequest(assumed.namedIn(previewed.getRequest())).build(),
             endpoints.values());
@@ -243,7 +250,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
         new PlanDiff(files.state(), files.command(), preview, planned, ByteString.EMPTY);
     Set<DomainName> retired = new TreeSet<>(names.fates().keySet());
     retired.removeIf(owner -> !names.fates().get(owner).endsInRetirement());
-    part.getHeaderBuilder().addAllWarnings(diff.wildcardWarnings(retired));
+    part.setHeader(diff.warnings(reviews, retired).addedTo(part.getHeader()));
     long unchanged =
         planned.keySet().stream()
             .filter(owner -> preview.at(owner) instanceof PlanPreview.Verdict.Unchanged)

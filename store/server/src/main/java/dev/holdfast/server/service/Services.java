@@ -16,6 +16,7 @@ import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.change.OutcomeService;
+import dev.holdfast.server.change.Reviews;
 import dev.holdfast.server.change.SecondaryLimits;
 import dev.holdfast.server.cluster.BackupService;
 import dev.holdfast.server.cluster.ClusterService;
@@ -157,9 +158,11 @@ public final class Services {
         new Changes(
             replica,
             headers,
-            new SecondaryLimits(node.secondaries()),
-            node.places(),
-            () -> node.clients().get().internalNetworks(),
+            new Reviews(
+                new SecondaryLimits(node.secondaries()),
+                node.places(),
+                () -> node.clients().get().internalNetworks(),
+                () -> node.clients().get().privateZones()),
             node.refusedRules());
     Reads reads = new Reads(replica, node.peers(), node.changes());
     WatchStarter watches =

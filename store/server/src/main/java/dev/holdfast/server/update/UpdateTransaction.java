@@ -66,6 +66,7 @@ public final class UpdateTransaction {
   private final Supplier<Applied> answering;
   private final Leader leader;
   private final LostAddresses lostAddresses;
+  private final UpdateWarnings warnings = new UpdateWarnings();
   private final LongSupplier nanos;
 
   /// When attempts began to fail; empty if the last one has reached a decision. All updates share
@@ -288,6 +289,7 @@ public final class UpdateTransaction {
         }
         long revision = response.getHeader().getRevision();
         lostAddresses.examine(state, update.changed(), order.caller(), revision);
+        warnings.log(response.getHeader().getRecordWarningsList(), order.caller());
         return new Attempt.Decided(UpdateOutcome.done(update.ignored()), revision);
       } catch (StatusRuntimeException thrown) {
         Failure failure = Failure.of(thrown);

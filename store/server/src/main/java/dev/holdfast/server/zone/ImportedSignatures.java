@@ -9,6 +9,8 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +24,10 @@ final class ImportedSignatures {
 
   private ImportedSignatures() {}
 
-  static boolean areIn(DomainName zone, PlanContents contents) {
-    return contents.endpoints().getOrDefault(zone, RecordSets.NONE).has(RecordType.RRSIG);
+  /// Whether the import brings signatures, and the nodes do not replace them with their own.
+  static boolean areKept(DomainName zone, PlanContents contents, Zones zones) {
+    return contents.endpoints().getOrDefault(zone, RecordSets.NONE).has(RecordType.RRSIG)
+        && zones.find(zone).flatMap(Zone::signing).isEmpty();
   }
 
   /// The zone as it would go live. Empty endpoints in the plan are names to delete, and are left

@@ -21,8 +21,6 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.change.Changes;
-import dev.holdfast.server.change.ValueWarnings;
-import dev.holdfast.server.change.WildcardWarnings;
 import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.Pagination;
@@ -49,7 +47,6 @@ import dev.holdfast.v1.ListRecordSetsResponse;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RecordSetServiceGrpc;
-import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
@@ -60,7 +57,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -183,7 +179,6 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
   public void putRecordSets(
       PutRecordSetsRequest request, StreamObserver<PutRecordSetsResponse> observer) {
     Command command = RecordSetRequests.put(request);
-    Function<State, List<String>> shadowed = shadowedBy(command);
     changes.answer(
         RecordSetServiceGrpc.getPutRecordSetsMethod(),
         observer,
@@ -193,10 +188,7 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
         Outcome.RecordSetsPut.class,
         put ->
             PutRecordSetsResponse.newBuilder()
-                .setHeader(
-                    put.withWarnings(ValueWarnings.of(request.getRecordSetsList()))
-                        .withWarnings(shadowed.apply(put.after()))
-                        .header())
+                .setHeader(put.header())
                 .setGeneration(put.outcome().generation())
                 .setEnactedCount(put.outcome().endpoints())
                 .build());
@@ -206,7 +198,6 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
   public void deleteRecordSets(
       DeleteRecordSetsRequest request, StreamObserver<DeleteRecordSetsResponse> observer) {
     Command command = RecordSetRequests.delete(request);
-    Function<State, List<String>> shadowed = shadowedBy(command);
     changes.answer(
         RecordSetServiceGrpc.getDeleteRecordSetsMethod(),
         observer,
@@ -216,7 +207,7 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
         Outcome.RecordSetsDeleted.class,
         deleted ->
             DeleteRecordSetsResponse.newBuilder()
-                .setHeader(deleted.withWarnings(shadowed.apply(deleted.after())).header())
+                .setHeader(deleted.header())
                 .setGeneration(deleted.outcome().generation())
                 .setDeletedCount(deleted.outcome().recordSets())
                 .build());
@@ -225,7 +216,6 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
   @Override
   public void transact(TransactRequest request, StreamObserver<TransactResponse> observer) {
     Command command = TransactRequests.transact(request);
-    Function<State, List<String>> shadowed = shadowedBy(command);
     changes.answer(
         RecordSetServiceGrpc.getTransactMethod(),
         observer,
@@ -235,26 +225,11 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
         Outcome.Transacted.class,
         made ->
             TransactResponse.newBuilder()
-                .setHeader(
-                    made.withWarnings(
-                            ValueWarnings.of(executed(request, made.outcome()).getPutList()))
-                        .withWarnings(shadowed.apply(made.after()))
-                        .header())
+                .setHeader(made.header())
                 .setComparisonsHeld(made.outcome().held())
                 .setGeneration(made.outcome().generation())
                 .setEnactedCount(made.outcome().endpoints())
                 .build());
-  }
-
-  /// Takes the state and the caller at once, because the response is made later, on another thread.
-  private Function<State, List<String>> shadowedBy(Command command) {
-    State before = changes.state();
-    String caller = CallerInterceptor.name();
-    return after -> WildcardWarnings.of(command, before, after, caller);
-  }
-
-  public static TransactBranch executed(TransactRequest request, Outcome.Transacted outcome) {
-    return outcome.held() ? request.getThen() : request.getOtherwise();
   }
 
   @Override

@@ -1,9 +1,7 @@
 package dev.holdfast.server.zone;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.dns.zonefile.ZoneFile;
-import dev.holdfast.mapping.Advice;
+import dev.holdfast.dns.review.Check;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
@@ -17,29 +15,26 @@ import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
+import dev.holdfast.server.change.Warnings;
 import dev.holdfast.server.effect.AppliedCommand;
+import dev.holdfast.server.read.Lookups;
 import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.zone.Serial;
-import dev.holdfast.zone.Signatures;
-import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.Zones;
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Imports zones from a sealed plan, from an open plan, or from contents in the request, which also
 /// become a plan.
@@ -50,7 +45,15 @@ import java.util.stream.Stream;
 /// all queued before an enactor can read the plan.
 final class ZoneImports {
 
+  private static final int REVIEWS_KEPT = 16;
+
   private final Changes changes;
+
+  /// The reviews of the last staged imports, by caller, request id and plan. A large import takes
+  /// longer than a client waits for one attempt, and the repeated request must still get its
+  /// warnings.
+  private final SequencedMap<List<String>, CompletableFuture<Warnings>> reviews =
+      new LinkedHashMap<>();
 
   ZoneImports(Changes changes) {
     this.changes = changes;
@@ -58,45 +61,86 @@ final class ZoneImports {
 
   Changes.Accepted<Outcome.ZoneImported> run(ImportZoneRequest request) {
     Changes.Accepted<Outcome.ZoneImported> accepted = accepted(request);
-    return accepted.withWarnings(
-        MissingDelegations.around(accepted.outcome().zone(), accepted.after().zones()));
+    State after = accepted.after();
+    return accepted.reviewed(() ->
+        new Warnings()
+            .add(
+                Check.MISSING_DELEGATION,
+                MissingDelegations.around(
+                    accepted.outcome().zone(), after.zones(), Lookups.readable(after))));
   }
 
   private Changes.Accepted<Outcome.ZoneImported> accepted(ImportZoneRequest request) {
     // The state machine answers a repeated request without looking at its plan.
     if (changes.isAnswered(request.getHeader())) {
       long generation = request.getEndpointsCount() == 0 ? 0 : 1;
-      return begin(request, Math.max(generation, request.getGeneration())).get();
+      return begin(request, Math.max(generation, request.getGeneration()))
+          .get()
+          .reviewed(
+              () -> keptReview(request).map(CompletableFuture::join).orElseGet(Warnings::new));
     }
     if (request.hasSeal()) {
       return ofOpenPlan(request);
     }
     if (request.getEndpointsCount() == 0) {
-      List<String> warnings = check(request, planned(request.getGeneration()));
-      return begin(request, request.getGeneration()).get().withWarnings(warnings);
+      Supplier<Warnings> review = check(request, planned(request.getGeneration()));
+      return begin(request, request.getGeneration()).get().reviewed(review);
     }
     List<Command.Desired> endpoints = endpoints(request);
     PlanContents contents = contents(endpoints);
-    List<String> warnings = check(request, contents);
-    return withContents(request, endpoints, contents).withWarnings(warnings);
+    Supplier<Warnings> review = check(request, contents);
+    return withContents(request, endpoints, contents).reviewed(review);
   }
 
-  /// Refuses a signed zone that resolvers would reject.
+  /// Refuses a signed zone that resolvers would reject, and warnings if the request asks for that.
   ///
-  /// @return warnings about signatures that end
-  private List<String> check(ImportZoneRequest request, PlanContents contents) {
+  /// @return the review of the contents against the present state
+  private Supplier<Warnings> check(ImportZoneRequest request, PlanContents contents) {
     Command.ImportZone command = command(request, Math.max(1, request.getGeneration()));
-    if (!ImportedSignatures.areIn(command.zone(), contents)
-        || changes.state().zones().find(command.zone()).flatMap(Zone::signing).isPresent()) {
-      return List.of();
+    State before = changes.state();
+    if (ImportedSignatures.areKept(command.zone(), contents, before.zones())) {
+      changes.judge(changes.request(request, request.getHeader(), command));
+      ImportedSignatures.refusal(ImportedSignatures.file(command, contents))
+          .ifPresent(refusal -> {
+            throw changes.refused(refusal);
+          });
     }
-    changes.judge(changes.request(request, request.getHeader(), command));
-    ZoneFile zone = ImportedSignatures.file(command, contents);
-    ImportedSignatures.refusal(zone)
-        .ifPresent(refusal -> {
-          throw changes.refused(refusal);
-        });
-    return ImportedSignatures.warnings(zone, changes.now());
+    var preview =
+        new ImportPreview(
+            before.at(changes.now()), ResponseHeader.getDefaultInstance(), changes.reviews());
+    if (request.getHeader().getFailOnWarnings()) {
+      changes.judge(changes.request(request, request.getHeader(), command));
+      SerialExecutor.pass();
+      preview.refuseWarnings(request, contents);
+      return Warnings::new;
+    }
+    return () -> preview.ofContents(request, contents);
+  }
+
+  /// Reviews a large import while the nodes apply it.
+  private synchronized CompletableFuture<Warnings> startReview(
+      ImportZoneRequest request, Supplier<Warnings> review) {
+    CompletableFuture<Warnings> started =
+        keptReview(request)
+            .orElseGet(() -> CompletableFuture.supplyAsync(review, Thread::startVirtualThread));
+    if (!request.getHeader().getRequestId().isEmpty()) {
+      reviews.putLast(reviewKey(request), started);
+    }
+    if (reviews.size() > REVIEWS_KEPT) {
+      reviews.pollFirstEntry();
+    }
+    return started;
+  }
+
+  private synchronized Optional<CompletableFuture<Warnings>> keptReview(ImportZoneRequest request) {
+    return Optional.ofNullable(reviews.get(reviewKey(request)));
+  }
+
+  private static List<String> reviewKey(ImportZoneRequest request) {
+    return List.of(
+        CallerInterceptor.name(),
+        request.getHeader().getRequestId(),
+        Long.toString(request.getGeneration()));
   }
 
   /// The contents of a plan. If there is no such plan they are empty, and the state machine refuses
@@ -117,7 +161,7 @@ final class ZoneImports {
     Command.SealPlan seal = seal(request);
     Request load = changes.request(request, request.getHeader(), command(request, generation));
     changes.judge(load);
-    List<String> warnings = check(request, planned(generation));
+    CompletableFuture<Warnings> review = startReview(request, check(request, planned(generation)));
     var sealed = changes.begin(seal, Outcome.PlanSealed.class);
     var imported = changes.begin(load, Outcome.ZoneImported.class);
     abandon(generation);
@@ -131,7 +175,7 @@ final class ZoneImports {
         throw failed;
       }
     }
-    return imported.get().withWarnings(warnings);
+    return imported.get().reviewed(review::join);
   }
 
   private List<Command.Desired> endpoints(ImportZoneRequest request) {
@@ -258,64 +302,5 @@ final class ZoneImports {
 
   static DomainName zone(ImportZoneRequest request) {
     return Names.read(Field.of("zone"), request.getZone());
-  }
-
-  /// Warns about a zone that lies within another zone without being delegated there. The nodes
-  /// answer for both, but the outer zone's secondaries deny that the inner zone's names exist.
-  private static final class MissingDelegations {
-
-    /// Warnings that one response lists.
-    private static final int MAX_LISTED = 10;
-
-    private MissingDelegations() {}
-
-    /// The warnings after an import of the zone `apex`. They concern that zone and the zones
-    /// directly inside it.
-    static List<String> around(DomainName apex, Zones zones) {
-      return zones.apexes().tailSet(apex, true).stream()
-          .takeWhile(inner -> inner.isWithin(apex))
-          .flatMap(inner -> warning(apex, inner, zones).stream())
-          .limit(MAX_LISTED)
-          .toList();
-    }
-
-    private static Optional<String> warning(DomainName imported, DomainName inner, Zones zones) {
-      return zones
-          .zoneAbove(inner)
-          .filter(outer -> inner.equals(imported) || outer.name().equals(imported))
-          .filter(outer -> !zones.at(inner.in(outer.name())).contents().has(RecordType.NS))
-          .map(outer ->
-              "%s does not delegate %s, so secondaries of %s deny the names in it. %s"
-                  .formatted(outer.name(), inner, outer.name(), remedy(outer, inner, zones)));
-    }
-
-    private static String remedy(Zone outer, DomainName inner, Zones zones) {
-      if (Signatures.areIn(outer)) {
-        return "Add its NS records and glue to the file of %s, sign it and import it."
-            .formatted(outer.name());
-      }
-      List<String> commands = new ArrayList<>();
-      for (RecordSet servers : zones.contents(inner).find(RecordType.NS).stream().toList()) {
-        commands.add(command(inner, outer, servers));
-        servers.rdata().stream()
-            .map(server -> DomainName.of(RdataText.print(RecordType.NS, server)))
-            .filter(server -> server.isWithin(inner))
-            .flatMap(server ->
-                Stream.of(RecordType.A, RecordType.AAAA)
-                    .flatMap(type -> zones.contents(server).find(type).stream())
-                    .map(addresses -> command(server, outer, addresses)))
-            .forEach(commands::add);
-      }
-      return "Delegate it:\n  " + String.join("\n  ", commands);
-    }
-
-    private static String command(DomainName owner, Zone outer, RecordSet set) {
-      return Advice.command(
-          "holdfast records put %s %d %s %s",
-          owner.in(outer.name()),
-          set.ttlSeconds(),
-          set.type(),
-          set.rdata().stream().map(value -> RdataText.print(set.type(), value)).toList());
-    }
   }
 }

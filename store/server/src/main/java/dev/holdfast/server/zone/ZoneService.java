@@ -12,11 +12,9 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.ResponseStream;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.change.SecondaryLimits;
-import dev.holdfast.server.change.ValueWarnings;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
@@ -98,13 +96,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
 
   @Override
   public void createZone(CreateZoneRequest request, StreamObserver<CreateZoneResponse> observer) {
-    var made = changes.make(request, command(request), Outcome.ZoneCreated.class);
-    var created =
-        made.withWarnings(ValueWarnings.of(request.getApexList()))
-            .withWarnings(ValueWarnings.of(request.getSoa()))
-            .withWarnings(
-                ValueWarnings.ofNameServers(
-                    made.outcome().zone(), made.after(), CallerInterceptor.name()));
+    var created = changes.make(request, command(request), Outcome.ZoneCreated.class);
     observer.onNext(
         CreateZoneResponse.newBuilder()
             .setHeader(created.header())
@@ -116,7 +108,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
 
   @Override
   public void importZone(ImportZoneRequest request, StreamObserver<ImportZoneResponse> observer) {
-    var imported = imports.run(request).withWarnings(ValueWarnings.of(request.getSoa()));
+    var imported = imports.run(request);
     observer.onNext(
         ImportZoneResponse.newBuilder()
             .setHeader(imported.header())

@@ -34,7 +34,8 @@ public final class PlanRemarks {
               first.key(),
               "%s (and at %d more %s in this file)"
                   .formatted(first.reason(), more, more == 1 ? "place" : "places"),
-              first.group());
+              first.group(),
+              first.warning());
     }
   }
 

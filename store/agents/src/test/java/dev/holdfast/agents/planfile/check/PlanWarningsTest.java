@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
-import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,24 +203,5 @@ class PlanWarningsTest {
             unread,
             (warning, name) -> assertThat(warning).contains(name + ": the file is not read"));
     assertThat(PlanDirectory.read(directory).zones()).hasSize(2);
-  }
-
-  @Test
-  void followsEachNameOfALongLoopOnce() {
-    List<DomainName> names =
-        IntStream.range(0, 100_000).mapToObj(i -> DomainName.of(i + ".")).toList();
-    AtomicInteger lookups = new AtomicInteger();
-
-    var loops =
-        Loops.among(
-            names,
-            name -> {
-              assertThat(lookups.incrementAndGet()).isLessThanOrEqualTo(names.size());
-              return List.of(
-                  names.get(
-                      (Integer.parseInt(name.toString().replace(".", "")) + 1) % names.size()));
-            });
-
-    assertThat(loops).containsOnlyKeys(names.getLast());
   }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.agents.planfile.check;
+package dev.holdfast.dns.review;
 
 import dev.holdfast.record.DomainName;
 import java.util.ArrayDeque;
