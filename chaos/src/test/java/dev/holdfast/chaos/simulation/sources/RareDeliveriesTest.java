@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Orders of events that few random runs have. The judges check every command, and `MutantsIT` runs
 /// each script with the bug that it must find.
@@ -244,6 +247,8 @@ public class RareDeliveriesTest {
       files.put(RED.name("o1"), address(2));
       files.remove(RED.name("o2"));
     });
+    // A planner that has seen the name return would end the rollback with a plan.
+    agents.machines.getFirst().restart(false);
     deliver(0);
     restFor(Duration.ofMinutes(1));
 
@@ -299,6 +304,30 @@ public class RareDeliveriesTest {
     agents.machines.forEach(Machine::upgrade);
     restFor(Duration.ofMinutes(1));
     assertThat(store.state().zones().contents(Layout.BLUE.name("b.w"))).isEqualTo(address(1));
+  }
+
+  /// Seed 636887120 has paused a job between its first version and the reading of that head.
+  @ParameterizedTest
+  @MethodSource("firstCalls")
+  void aJobGoesOnIfARestoreTakesAwayTheFirstHeadOfItsSource(int call) {
+    operator.createZones();
+    red = repository(RED, GIT, "red");
+    agents.addMachine(red, true);
+    agents.round();
+    agents.machines.clear();
+    judges.backUp();
+    Fleet.Agent job = agents.job(red.tip());
+    job.caller().takeUntil(call, true, job.work());
+    judges.restore();
+    job.caller().resume();
+
+    agents.job(red.tip()).step();
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(1));
+  }
+
+  static IntStream firstCalls() {
+    return IntStream.rangeClosed(1, 12);
   }
 
   @Test

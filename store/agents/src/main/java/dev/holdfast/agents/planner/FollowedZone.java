@@ -136,6 +136,8 @@ public final class FollowedZone {
     // A long list takes many offers, and is compared only before the first.
     Set<DomainName> names = new TreeSet<>(isListNew ? left : Set.of());
     isListNew = false;
+    // A restore can take the zone's first head away before the planner has read it.
+    agreed = agreed.filter(_ -> head.isPresent());
     agreed.ifPresent(it -> names.addAll(it.files.differences(files)));
     boolean knowsAllChanges =
         agreed.isPresent()
