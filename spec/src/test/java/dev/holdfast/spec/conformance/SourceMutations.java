@@ -177,7 +177,7 @@ final class SourceMutations {
             "Head_mail",
             "the target of an MX retired",
             "Retire",
-            edit(LIMIT, "after.hosts().uses().containsKey(owner)", "false")),
+            edit(LIMIT, "isHost(update, draft.zones())", "false")),
         Mutation.in(
             "Head_teams",
             "other sources' names overlooked",
