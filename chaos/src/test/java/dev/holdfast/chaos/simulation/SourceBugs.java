@@ -466,6 +466,14 @@ final class SourceBugs {
                 edit(SOURCES + "OrphanScan.java", "keepHiddenNames(when, due);", ""))
             .from(139),
         Mutation.of(
+                "a stage takes a part of a new subtree",
+                List.of("keeps answering"),
+                edit(
+                    PROTOCOL + "protocol/write/StageLimit.java",
+                    "state.has(Feature.WHOLE_SUBTREES)",
+                    "false"))
+            .from(509),
+        Mutation.of(
             "a name that leaves the files gets no mark",
             STUCK,
             edit(MOVES, "if (!stored.names().containsKey(owner)) {", "if (owner != null) {")));

@@ -2,11 +2,14 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.engine.Counter;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -89,7 +92,8 @@ final class NameJudge {
               Situation.HIDDEN_BY_NEW_NAME,
               !(command instanceof Command.Retire)
                   && before.zones().contents(owner).isEmpty()
-                  && !after.zones().contents(layout.wildcard).isEmpty())) {
+                  && !after.zones().contents(layout.wildcard).isEmpty()
+                  && !waitsForStage(after, command, owner))) {
         throw Property.KEEPS_ANSWERING.broken(
             "a name that every version serves has no address", owner);
       }
@@ -103,6 +107,18 @@ final class NameJudge {
             "a live record loses its target", pointer, Layout.text(record));
       }
     }
+  }
+
+  /// Whether a stage keeps the plan of the command from going on at this name. A stage must take a
+  /// new subtree whole.
+  private boolean waitsForStage(State after, Command command, DomainName owner) {
+    return after.plans().find(command.enactedPlan()).orElse(null) instanceof Plan.Sealed plan
+        && plan.contents().covers(owner)
+        && PlanPreview.ofEachName(after, plan, List.of(owner), world.now())
+            .at(owner)
+            .refusals()
+            .stream()
+            .anyMatch(it -> it.rule().equals(RollOutPolicy.RULE));
   }
 
   private void requireInNoHead(DomainName owner) {

@@ -71,7 +71,7 @@ public enum Situation implements Counted {
       "A person has put records there, and no plan has changed the name since."),
   HIDDEN_BY_NEW_NAME(
       "names that lost their address because a new name hid their wildcard",
-      "A slice, a stage or another plan separates two new names of one subtree."),
+      "A slice or another plan separates two new names of one subtree."),
   RETIRED_BY_VOTES(
       "names that lost their address in a retirement by planners of the earlier release",
       "That release retires by votes, whatever has become of the plan."),
