@@ -2,11 +2,11 @@ package dev.holdfast.zone;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -32,19 +32,25 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
   /// The names at or below `top` that endpoints lead to, in canonical order. What lies elsewhere is
   /// not looked at.
   public List<DomainName> targetsWithin(DomainName top) {
-    List<DomainName> targets = new ArrayList<>();
-    DomainName next = byTarget.ceilingKey(top);
-    while (next != null && next.isWithin(top)) {
-      targets.add(next);
-      next = byTarget.higherKey(next);
-    }
-    return targets;
+    return lazyTargetsWithin(top).toList();
+  }
+
+  /// As [#targetsWithin], for a caller that may stop early.
+  public Stream<DomainName> lazyTargetsWithin(DomainName top) {
+    return Stream.iterate(
+        byTarget.ceilingKey(top), it -> it != null && it.isWithin(top), byTarget::higherKey);
   }
 
   /// The targets for which a wildcard may answer: itself, and the missing names beside and below
   /// it.
   public Stream<DomainName> answeredBy(DomainName wildcard, Zones zones) {
-    return targetsWithin(wildcard.parent().orElseThrow()).stream()
+    return answeredBy(wildcard, zones, () -> true);
+  }
+
+  /// @param goesOn is asked before each target that is examined, and ends the search if false
+  public Stream<DomainName> answeredBy(DomainName wildcard, Zones zones, BooleanSupplier goesOn) {
+    return lazyTargetsWithin(wildcard.parent().orElseThrow())
+        .takeWhile(_ -> goesOn.getAsBoolean())
         .filter(target -> target.equals(wildcard) || zones.contents(target).isEmpty());
   }
 

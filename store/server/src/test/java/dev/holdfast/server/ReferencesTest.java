@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.ReadTrafficResponse;
 import dev.holdfast.v1.ReferenceList;
@@ -79,6 +80,23 @@ class ReferencesTest {
     assertThat(listed(planner.name("*.apps"))).containsExactly("a CNAME shop.apps");
     assertThat(listed(planner.name("dev"))).containsExactly("d MX mail.dev");
     assertThat(listed(planner.zone())).isEmpty();
+  }
+
+  @Test
+  void theSearchForAWildcardStopsInAZoneOfManyOtherTargetsAndSaysSo() {
+    planner.importZone(
+        address(planner.name("*"), "192.0.2.1"), address(planner.name("mail"), "192.0.2.2"));
+    for (int part = 0; part < 21; part++) {
+      PutRecordSetsRequest.Builder put = PutRecordSetsRequest.newBuilder();
+      for (int i = 0; i < 1000; i++) {
+        put.addRecordSets(
+            set(planner.name("h%d-%d".formatted(part, i)), "MX", "1 " + planner.name("mail")));
+      }
+      ONE.node().recordSets().putRecordSets(put.build());
+    }
+
+    assertThat(references(planner.name("*")))
+        .isEqualTo(ReferenceList.newBuilder().setName(planner.name("*")).setMore(true).build());
   }
 
   private static ReadTrafficResponse traffic(String name) {

@@ -131,6 +131,11 @@ record DeletionAdvice(HoldfastClient client, RecordSetKey deleted) {
     if (listed.isEmpty() && !list.getMore() && !list.getHidden()) {
       return List.of("No record in the store points to " + list.getName());
     }
+    if (listed.isEmpty() && !list.getHidden()) {
+      return List.of(
+          "The search for records that point to the name has reached its limit without a result. "
+              + searchAdvice(list.getName()));
+    }
     List<String> lines =
         new ArrayList<>(List.of("These records point to %s:".formatted(list.getName())));
     lines.addAll(listed);

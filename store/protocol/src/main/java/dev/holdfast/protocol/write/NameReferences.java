@@ -14,6 +14,7 @@ import dev.holdfast.zone.Reference.Kind;
 import dev.holdfast.zone.Zones;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// Finds the live records that point to a name. Retirement and reverts spare such a name, and an
@@ -45,12 +46,21 @@ public final class NameReferences {
   }
 
   private static Stream<Reference> toName(NameState name, Zones zones, Set<Kind> kinds) {
+    return to(name, zones, kinds, () -> true);
+  }
+
+  /// For a caller that must bound its work. The search for a wildcard can pass over all targets of
+  /// a zone without any result.
+  ///
+  /// @param goesOn is asked before each index entry that is examined, and ends the search if false
+  public static Stream<Reference> to(
+      NameState name, Zones zones, Set<Kind> kinds, BooleanSupplier goesOn) {
     return Arrays.stream(Kind.values())
         .filter(kinds::contains)
         .flatMap(kind ->
             switch (kind) {
-              case CNAME, ALIAS -> aliases(name, zones).filter(it -> it.kind() == kind);
-              case HOST -> hosts(name, zones);
+              case CNAME, ALIAS -> aliases(name, zones, goesOn).filter(it -> it.kind() == kind);
+              case HOST -> hosts(name, zones, goesOn);
               case POINTER -> pointers(name, zones);
               case ADDRESS -> addresses(name, zones);
             });
@@ -68,15 +78,19 @@ public final class NameReferences {
             .isPresent();
   }
 
-  private static Stream<Reference> aliases(NameState name, Zones zones) {
+  private static Stream<Reference> aliases(NameState name, Zones zones, BooleanSupplier goesOn) {
     DomainName owner = name.owner();
     Stream<DomainName> targets =
         Stream.concat(
-                owner.isWildcard() ? zones.aliases().answeredBy(owner, zones) : Stream.of(owner),
-                answersBelow(name) ? zones.aliases().targetsWithin(owner).stream() : Stream.empty())
+                owner.isWildcard()
+                    ? zones.aliases().answeredBy(owner, zones, goesOn)
+                    : Stream.of(owner),
+                answersBelow(name) ? zones.aliases().lazyTargetsWithin(owner) : Stream.empty())
             .distinct();
-    return targets.flatMap(target ->
-        zones.aliases().leadingTo(target).stream().map(alias -> alias(target, zones.at(alias))));
+    return targets
+        .flatMap(target ->
+            zones.aliases().leadingTo(target).stream().map(alias -> alias(target, zones.at(alias))))
+        .takeWhile(_ -> goesOn.getAsBoolean());
   }
 
   private static Reference alias(DomainName target, NameState alias) {
@@ -88,18 +102,20 @@ public final class NameReferences {
         .orElseGet(() -> new Reference(target, alias.owner(), zone, RecordType.CNAME, Kind.CNAME));
   }
 
-  private static Stream<Reference> hosts(NameState name, Zones zones) {
+  private static Stream<Reference> hosts(NameState name, Zones zones, BooleanSupplier goesOn) {
     DomainName owner = name.owner();
     if (owner.isWildcard()) {
       return zones
           .hosts()
           .within(owner.parent().orElseThrow())
+          .takeWhile(_ -> goesOn.getAsBoolean())
           .filter(it -> it.target().equals(owner) || zones.contents(it.target()).isEmpty());
     }
     return zones
         .hosts()
         .within(owner)
-        .takeWhile(it -> answersBelow(name) || it.target().equals(owner));
+        .takeWhile(it -> answersBelow(name) || it.target().equals(owner))
+        .takeWhile(_ -> goesOn.getAsBoolean());
   }
 
   private static Stream<Reference> pointers(NameState name, Zones zones) {

@@ -16,22 +16,28 @@ import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Reference.Kind;
 import dev.holdfast.zone.Zones;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Lists the record sets that point to the names of one call, as far as the caller may read them.
 final class ReferenceSearch {
 
   private static final int MAX_LISTED = 20;
 
+  /// The most index entries that are examined for one name and kind. A dialog waits for the result,
+  /// so the search must end well within the time limit of a scan.
+  private static final int MAX_EXAMINED = 20_000;
+
   /// Hosts are first, so that many aliases cannot push the one MX record out of the list.
-  private static final List<Set<Kind>> ORDER =
-      List.of(Set.of(Kind.HOST), Kind.ALIASES, Set.of(Kind.POINTER, Kind.ADDRESS));
+  private static final List<Kind> ORDER =
+      List.of(Kind.HOST, Kind.CNAME, Kind.ALIAS, Kind.POINTER, Kind.ADDRESS);
 
   private final State state;
   private final Zones zones;
   private final String caller;
   private final ScanLimit limit;
-  private long skipped;
+  private long examined;
   private boolean isOutOfTime;
 
   ReferenceSearch(State state, String caller, ScanLimit limit) {
@@ -44,53 +50,56 @@ final class ReferenceSearch {
   ReferenceList to(DomainName owner) {
     NameState name = zones.at(owner);
     ReferenceList.Builder list = ReferenceList.newBuilder().setName(owner.toString());
-    // An iterator would not do, because it reads each inner stream of a flatMap to its end.
-    boolean isComplete =
-        !isOutOfTime
-            && ORDER.stream()
-                .allMatch(kinds ->
-                    NameReferences.to(name, zones, kinds).allMatch(it -> offer(it, name, list)));
-    return list.setMore(!isComplete).build();
+    for (Kind kind : ORDER) {
+      long last = examined + MAX_EXAMINED;
+      BooleanSupplier goesOn = () -> mayExamine(last, list);
+      NameReferences.to(searched(name, kind), zones, Set.of(kind), goesOn)
+          .filter(reference -> dependsOn(reference, name))
+          .forEach(reference -> offer(reference, list));
+    }
+    return list.build();
   }
 
-  /// Adds `reference` if it belongs in the list, and returns whether the search goes on.
-  private boolean offer(Reference reference, NameState name, ReferenceList.Builder list) {
-    if (!dependsOn(reference, name)) {
-      return skip();
-    }
+  /// Marks the list as incomplete if the answer is no.
+  private boolean mayExamine(long last, ReferenceList.Builder list) {
+    isOutOfTime = isOutOfTime || limit.isReachedAfter(++examined);
+    boolean isFull = list.getMore() && list.getRecordSetsCount() == MAX_LISTED;
+    boolean ends = isOutOfTime || isFull || examined > last;
+    list.setMore(list.getMore() || ends);
+    return !ends;
+  }
+
+  private void offer(Reference reference, ReferenceList.Builder list) {
     DomainName owner = zones.nameIn(reference.zone(), reference.owner());
     if (!Permissions.mayRead(state, caller, new Area.Name(owner))) {
       list.setHidden(true);
-      return skip();
+    } else if (list.getRecordSetsCount() == MAX_LISTED) {
+      list.setMore(true);
+    } else {
+      list.addRecordSets(
+          RecordSetReference.newBuilder()
+              .setName(owner.toString())
+              .setType(TypeText.print(reference.type()))
+              .setKind(message(reference.kind()))
+              .setTarget(reference.target().toString()));
     }
-    if (list.getRecordSetsCount() == MAX_LISTED) {
-      return false;
-    }
-    list.addRecordSets(
-        RecordSetReference.newBuilder()
-            .setName(owner.toString())
-            .setType(TypeText.print(reference.type()))
-            .setKind(message(reference.kind()))
-            .setTarget(reference.target().toString()));
-    return true;
   }
 
-  private boolean skip() {
-    isOutOfTime = limit.isReachedAfter(++skipped);
-    return !isOutOfTime;
+  /// The NS records of an apex do not answer for the names below it, as those of a delegation do.
+  /// So the hosts and aliases of an apex are looked up without its records.
+  private NameState searched(NameState name, Kind kind) {
+    return Kind.DEPENDENT.contains(kind)
+            && zones.find(name.owner()).isPresent()
+            && !name.contents().has(RecordType.DNAME)
+        ? new NameState(name.owner(), name.zone(), Optional.empty())
+        : name;
   }
 
-  /// The NS records of an apex do not answer for the names below it, as those of a delegation do. A
-  /// delegation that points to its own glue does not depend on itself.
+  /// A delegation that points to its own glue does not depend on itself.
   private boolean dependsOn(Reference reference, NameState name) {
-    DomainName owner = name.owner();
-    if (reference.target().equals(owner)) {
-      return true;
-    }
-    boolean isApex = zones.find(owner).isPresent() && !name.contents().has(RecordType.DNAME);
-    return !isApex
-        && !reference.owner().equals(owner)
-        && NameReferences.reaches(reference, name, zones);
+    return reference.target().equals(name.owner())
+        || (!reference.owner().equals(name.owner())
+            && NameReferences.reaches(reference, name, zones));
   }
 
   private static ReferenceKind message(Kind kind) {
