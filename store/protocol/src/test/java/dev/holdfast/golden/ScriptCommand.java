@@ -205,7 +205,8 @@ final class ScriptCommand {
                   Arrays.stream(parts[1].split(" and "))
                       .map(set -> recordSet(List.of(set.strip().split(" +"))))
                       .toList());
-      endpoints.add(new Command.Desired(DomainName.of(parts[0]), contents, new Pools(pools)));
+      endpoints.add(
+          new Command.Desired(DomainName.ofEndpoint(parts[0]), contents, new Pools(pools)));
     }
     return new Command.StageRecordSets(number(0), number(1), endpoints);
   }

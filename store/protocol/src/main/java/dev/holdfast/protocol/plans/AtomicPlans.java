@@ -63,7 +63,7 @@ public final class AtomicPlans {
   private static boolean selectsAll(State state, Plan.Sealed plan, Command.EnactPlan command) {
     Set<DomainName> all = plan.contents().endpoints().keySet();
     if (command.scope() instanceof Command.Scope.Named(var named)
-        && (named.size() < all.size() || !Set.copyOf(named).containsAll(all))) {
+        && !Set.copyOf(named).containsAll(all)) {
       return false;
     }
     return !command.wantedOnly() || all.stream().allMatch(Enactment.wanted(state, plan));
