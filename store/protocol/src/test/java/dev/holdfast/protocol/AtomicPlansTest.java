@@ -7,6 +7,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.plan.Plans;
 import dev.holdfast.protocol.plans.AtomicPlans;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
@@ -76,6 +77,19 @@ final class AtomicPlansTest {
     Transition done = Transition.of(store.state(), overtaken.outcome());
 
     assertThat(settled(pending, done, put)).isSameAs(done);
+  }
+
+  @Test
+  void abandonedPlansCountForTheLimitOfCleanedOnes() {
+    Command open = new Command.OpenPlan(Optional.of(PlanOrigin.OTHER.atomicIf(true)));
+    for (int round = 0; round < Plans.CLEANED_LIMIT; round++) {
+      long next = ((Outcome.PlanOpened) store.apply(open)).generation();
+      store.seal(next, List.of(new Command.Desired(DB, RecordSets.of(a(2)))));
+      store.apply(store.put("db.example.", a(4 + round % 2)));
+    }
+
+    assertThat(store.state().plans().totals().cleaned()).isEqualTo(Plans.CLEANED_LIMIT);
+    assertThat(store.state().plans().find(plan)).isEmpty();
   }
 
   private static Transition settled(State before, Transition done, Command command) {
