@@ -153,8 +153,10 @@ class ReviewCommandsIT {
                 .getAsJsonArray("warnings"))
         .hasSize(52)
         .allSatisfy(it ->
-            assertThat(it.getAsJsonObject().keySet())
-                .containsExactly("file", "line", "key", "reason"));
+            assertThat(it.getAsJsonObject().keySet()).startsWith("file", "line", "key", "reason"))
+        .last()
+        .asString()
+        .contains("\"check\":\"missing-target\"");
   }
 
   @Test

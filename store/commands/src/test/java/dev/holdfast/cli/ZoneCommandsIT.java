@@ -43,7 +43,7 @@ class ZoneCommandsIT {
     Cli repeated = SharedNode.done("zone", "set-soa", "soa.test.", "--minimum", "300");
 
     long serial = Long.parseLong(created.lines().getFirst().replaceAll("\\D", ""));
-    assertThat(created.err()).hasLineCount(1).contains("ns.soa.test. has no address");
+    assertThat(created.err()).hasLineCount(1).contains("ns.soa.test. of soa.test. has no address");
     assertThat(created.out())
         .contains("SOA ns.soa.test. a\\.b.example.com. %d 3600 7 604800 60".formatted(serial));
     assertThat(changed.out())
