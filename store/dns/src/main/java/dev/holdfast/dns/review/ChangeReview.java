@@ -85,7 +85,7 @@ public final class ChangeReview {
       NameState name = zones.at(owner);
       Wanted old = name.wanted();
       Wanted next = after.at(owner);
-      if (name.zone().isEmpty() || next.isSameAs(old)) {
+      if (name.zone().isEmpty() || swapsAddresses(old, next) || next.isSameAs(old)) {
         continue;
       }
       if (old.isEmpty() != next.isEmpty()) {
@@ -108,6 +108,25 @@ public final class ChangeReview {
     for (ShadowedName found : ShadowedName.byChange(zones, after::at, addedOrDeleted)) {
       warnings.accept(found.warning("with this change, %s", isReadable));
     }
+  }
+
+  /// Whether only the values of plain A and AAAA records differ. That is the most frequent write,
+  /// and no check depends on it.
+  private static boolean swapsAddresses(Wanted old, Wanted next) {
+    if (!old.definition().isEmpty()
+        || !next.definition().isEmpty()
+        || old.contents().size() != next.contents().size()) {
+      return false;
+    }
+    for (RecordSet set : next.contents()) {
+      Optional<RecordSet> was = old.contents().find(set.type());
+      if (was.isEmpty()
+          || set.hasVariants()
+          || !(set.type().isAddress() || set.equals(was.get()))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Reports the warnings that the name has with the change, and does not have without it.
