@@ -18,6 +18,7 @@ import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceZone;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +202,10 @@ final class Judges {
             .all()
             .filter(it -> it.head().movedAt() > before.revision())
             .filter(it -> it.extent() != HeadProgress.Extent.NO_FILES)
-            .forEach(it -> branches.get().taken(caller, files, it.zone()));
+            .map(SourceZone::zone)
+            // An edit that comes in one command with its commit was deployed on top of that commit.
+            .sorted(Comparator.comparing(zone -> !files.in(zone).equals(files.commit())))
+            .forEach(zone -> branches.get().taken(caller, files, zone));
       }
     } else if (outcome instanceof Outcome.VersionsOffered) {
       store

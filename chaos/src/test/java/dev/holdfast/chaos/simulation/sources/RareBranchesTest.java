@@ -139,6 +139,23 @@ public class RareBranchesTest {
     assertThat(live(API)).isEqualTo(edited.at(API));
   }
 
+  /// The order of seed 294178425. The clean file is no later commit, so the other planner has a say.
+  @Test
+  void aFileThatWasHalfWrittenWithANewCommitIsCorrectedOnceAllPlannersHaveThatCommit() {
+    begin();
+    commit(2);
+    world.pass(Duration.ofMinutes(2));
+    first.checkOut(red.halfWritten(red.tip(), Layout.BRAND), Repository.MAIN);
+    first.step();
+    second.step();
+    deliver(first);
+    DomainName edited = DomainName.of("api.red." + Layout.BRAND);
+    assertThat(live(edited)).isNotEqualTo(address(1));
+
+    deliver(second);
+    assertThat(live(edited)).isEqualTo(address(1));
+  }
+
   private void begin() {
     operator.createZones();
     first = agents.addCloneOfMain(red, false);
