@@ -178,6 +178,13 @@ final class SourceBugs {
             "AssertionFailedError",
             edit(ORDER, "peers.isEmpty() ? !isOutvoted()", "peers.isEmpty() ? true")),
         ScriptedBugs.of(
+            "aWaitingDelegationToAMissingZoneIsNotPlannedAgain",
+            "progress",
+            edit(
+                PROTOCOL + "protocol/reports/EndpointStatus.java",
+                "provenances.waiting(name, owner)",
+                "provenances.waiting(name)")),
+        ScriptedBugs.of(
             "aSideBranchNeedsThePlannersThatLackItsZoneToo",
             "production branch",
             edit(ORDER, "peers = othersOfSource()", "peers = others()")),

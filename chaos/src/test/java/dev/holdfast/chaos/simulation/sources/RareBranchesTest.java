@@ -139,7 +139,24 @@ public class RareBranchesTest {
     assertThat(live(API)).isEqualTo(edited.at(API));
   }
 
-  /// The order of seed 294178425. The clean file is no later commit, so the other planner has a say.
+  /// Seed 841745715 has found this while its enactors were paused.
+  @Test
+  public void aWaitingDelegationToAMissingZoneIsNotPlannedAgain() {
+    begin();
+    operator.freeze(Layout.LAB);
+    red.commit(Layout::addLabFile);
+    first.pull();
+    first.step();
+    long plan = store.state().lastGeneration();
+    assertThat(store.state().plans().sealedNewestFirst().getFirst().contents().endpoints())
+        .containsKey(Layout.LAB.in(Layout.SHOP));
+
+    deliver(second);
+    assertThat(store.state().lastGeneration()).isEqualTo(plan);
+  }
+
+  /// The order of seed 294178425. The clean file is no later commit, so the other planner has a
+  /// say.
   @Test
   void aFileThatWasHalfWrittenWithANewCommitIsCorrectedOnceAllPlannersHaveThatCommit() {
     begin();

@@ -93,7 +93,7 @@ public record EndpointStatus(
     return owner -> {
       NameState name = state.zones().at(owner);
       Pools pools = name.definition().isEmpty() ? name.pools() : Pools.of(name.definition());
-      Optional<Plan.Sealed> waiting = provenances.waiting(name);
+      Optional<Plan.Sealed> waiting = provenances.waiting(name, owner);
       return new EndpointStatus(
           owner,
           name.generation(),
@@ -110,7 +110,7 @@ public record EndpointStatus(
                       ? Pools.of(plan.contents().intent(owner).definition())
                       : OldPlanners.poolsAfter(plan, owner, pools),
                   !plan.statesDefinitions() && OldPlannerStatus.isHeld(state, plan, name, now),
-                  !CountedHolds.holds(present, plan, name),
+                  !CountedHolds.holds(present, plan, owner, name),
                   plan.contents().intent(owner))),
           name.endpoint().map(it -> OldPlannerStatus.removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),

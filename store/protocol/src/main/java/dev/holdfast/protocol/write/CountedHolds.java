@@ -3,6 +3,7 @@ package dev.holdfast.protocol.write;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.Optional;
@@ -18,7 +19,8 @@ public final class CountedHolds {
   private CountedHolds() {}
 
   /// @param plan that can still go live at the name
-  public static boolean holds(State state, Plan.Sealed plan, NameState name) {
+  /// @param owner the name as the plan lists it
+  public static boolean holds(State state, Plan.Sealed plan, DomainName owner, NameState name) {
     Optional<Zone> zone = name.zone().filter(Zone::countsPlans);
     if (zone.isEmpty()) {
       return false;
@@ -28,7 +30,7 @@ public final class CountedHolds {
       // A plan from before format 6 would have to be counted for each of its names.
       return true;
     }
-    ChangeKind kind = PlanEffects.kind(state, plan, name);
+    ChangeKind kind = PlanEffects.kind(state, plan, owner, name);
     Writer writer = Writer.of(plan);
     OverrideUse none = OverrideUse.none();
     return new ChangeLimit(state, writer, none).refusal(zone.get(), kind, none).isPresent()

@@ -297,8 +297,7 @@ public final class PlanEffects {
   }
 
   /// The kind of change as which the plan's effect has one of its names.
-  static ChangeKind kind(State state, Plan.Sealed plan, NameState name) {
-    DomainName owner = name.owner();
+  static ChangeKind kind(State state, Plan.Sealed plan, DomainName owner, NameState name) {
     if (new PlanEffects(state, state).counts(plan, owner, name, state.rejections())) {
       return ChangeKind.COUNTED;
     }

@@ -9,6 +9,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.wanted.Wanted;
@@ -36,6 +37,12 @@ public final class Provenances {
 
   /// The newest plan of a planner that names this endpoint and can still go live there.
   public Optional<Plan.Sealed> waiting(NameState name) {
+    return waiting(name, name.owner());
+  }
+
+  /// @param listed the name as plans list it. A delegation is listed with its zone, even while the
+  ///   inner zone does not exist
+  public Optional<Plan.Sealed> waiting(NameState name, DomainName listed) {
     if (ofPlanners.isEmpty()) {
       List<Plan.Sealed> sealed = new ArrayList<>(state.plans().sealedNewestFirst());
       sealed.removeIf(plan -> !plan.origin().followsFiles());
@@ -46,7 +53,7 @@ public final class Provenances {
       if (plan.generation() <= live) {
         break;
       }
-      if (plan.contents().covers(name.owner())) {
+      if (plan.contents().covers(listed)) {
         return Optional.of(plan);
       }
     }
