@@ -144,6 +144,19 @@ class SingleValuesIT {
   }
 
   @Test
+  void theRecordChecksJudgeTheAddedValueTogetherWithTheOthers() {
+    String name = "spf." + ZONE;
+    records("add", name, "TXT", "v=spf1 mx -all", "--fail-on-warnings").succeeded();
+
+    Cli refused = records("add", name, "TXT", "v=spf1 a -all", "--fail-on-warnings");
+
+    assertThat(refused.exitCode()).isOne();
+    assertThat(live(name).getFirst().getValuesCount()).isOne();
+    assertThat(records("add", name, "TXT", "v=spf1 a -all").succeeded().err())
+        .containsOnlyOnce("Warning: ");
+  }
+
+  @Test
   void aSecondCnameIsRefusedWithTheCommandThatReplacesTheFirst() {
     String name = "www." + ZONE;
     records("add", name, "60", "CNAME", "a.example.").succeeded();
