@@ -158,6 +158,7 @@ class OverrideCommandsIT {
     try (TestCluster own = TestCluster.start()) {
       cluster = own;
       done("zone create ZONE --name-server ns1.example.net.");
+      done("guards set ZONE --max-removal 50% --velocity 60%/1h");
       done("records put old.ZONE 60 A 192.0.2.9");
       done("records put a,b.ZONE 60 A 192.0.2.9");
       String pool =
@@ -172,19 +173,45 @@ class OverrideCommandsIT {
       done("plan enact " + submit(pool.formatted("127.0.0.2")));
       String plan = submit(pool.formatted("127.0.0.3") + "old: []\n'a,b': []", " --source files");
       String names = "a\\044b.%s,old.%1$s".formatted(zone);
-      String command = "override grant --plan %s --rule never-empty --at %s --reason TEXT";
+      String command =
+          "override grant --plan %s --rule max-removal,never-empty,velocity --at %s --reason TEXT";
+      for (String line : List.of("plan diff " + plan, "explain old.ZONE")) {
+        assertThat(run(line).out()).contains(command.formatted(plan, "old." + zone));
+      }
       assertThat(run("drift ZONE").out())
+          .contains("(never-empty); also refused by max-removal and velocity")
           .contains("--plan %s --rule dead-answer --at www.%s ".formatted(plan, zone))
           .contains("'holdfast " + command.formatted(plan, '"' + names + '"') + "'");
 
       Cli granted = done(command.formatted(plan, names));
 
-      assertThat(granted.out()).contains("lifts never-empty at").doesNotContain("www");
+      assertThat(granted.out())
+          .contains("lifts max-removal, never-empty, velocity at")
+          .doesNotContain("www");
       assertThat(granted.err()).contains("A part of the plan still waits");
       assertThat(run("plan diff " + plan).out())
           .contains("(dead-answer)")
           .doesNotContain("never-empty");
     }
+  }
+
+  @Test
+  void driftShowsTheHiddenRefusalsThatItsCommandLifts() throws IOException {
+    done("records put docs.ZONE 60 CNAME www.ZONE");
+    done("records put api.ZONE 60 A 192.0.2.1");
+    String plan = submit("www: {type: A, value: 192.0.2.9}\napi: []", " --source hidden-refusals");
+    String command =
+        "override grant --plan %s --rule max-removal,velocity --at docs.%s,www.%2$s --reason TEXT"
+            .formatted(plan, zone);
+
+    assertThat(done("drift www.ZONE").out())
+        .contains("also refused by velocity, and by max-removal and velocity at docs." + zone)
+        .contains("'holdfast " + command + "'");
+    done(command);
+
+    assertThat(run("plan diff " + plan).out()).contains("would be refused at 1", "(never-empty)");
+    done("plan abandon " + plan);
+    done("source forget hidden-refusals");
   }
 
   private void reportBackends(String up, String down) {

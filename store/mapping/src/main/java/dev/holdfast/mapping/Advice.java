@@ -2,6 +2,7 @@ package dev.holdfast.mapping;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.NeededOverride;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,14 +52,17 @@ public final class Advice {
     return new Advice(template);
   }
 
-  /// The next step that `entries` share. `NAMES` stands for all their names, and the other
-  /// placeholders for the name, plan, planner and source of the first.
+  /// The next step that `entries` share. `RULES` and `NAMES` stand for the override that they need
+  /// together, and the other placeholders for the name, plan, planner and source of the first.
   public static String forDrift(List<DriftEntry> entries) {
     DriftEntry entry = entries.getFirst();
-    List<String> names =
-        entries.stream().map(DriftEntry::getName).limit(Limits.NAMES_PER_CALL).toList();
+    NeededOverride needed =
+        OverrideAdvice.union(entries.stream().map(DriftEntry::getNeededOverride).toList());
     return of(entry.getNextStep())
-        .with("NAMES", nameList(names))
+        .with("RULES", String.join(",", needed.getRulesList()))
+        .with(
+            "NAMES",
+            nameList(needed.getEndpointsList().stream().limit(Limits.NAMES_PER_CALL).toList()))
         .with("NAME", entry.getName())
         .with("PLAN", entry.getGeneration() == 0 ? "" : entry.getGeneration())
         .with("PLANNER", entry.getPlanner())

@@ -9,6 +9,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.mapping.Advice;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
@@ -33,6 +34,7 @@ import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.NeededOverride;
 import dev.holdfast.v1.PlannerState;
 import dev.holdfast.v1.SourceSummary;
 import dev.holdfast.wanted.NameCondition;
@@ -43,6 +45,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -65,6 +68,8 @@ public final class DriftScan {
 
   /// All planners of one response together list this many zones by name.
   private static final int LISTED_ZONES = 10_000;
+
+  private static final int FURTHER_NAMES_SHOWN = 3;
 
   private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
   private static final Comparator<Entry> OLDEST_FIRST =
@@ -504,8 +509,11 @@ public final class DriftScan {
     Plan.Sealed plan = ranges.plan(entry.waits().planned());
     long newest = entry.waits().newest();
     Optional<Refusal> refusal = trials.refusal(newest, entry.listedAs());
-    String why =
-        refusal.map(found -> sentence(found, state.zones().at(entry.listedAs()))).orElse("");
+    NameState name = state.zones().at(entry.listedAs());
+    String why = refusal.map(found -> sentence(found, name)).orElse("");
+    if (refusal.flatMap(NeededOverrides::of).isPresent()) {
+      why += offerOverride(refusal.get(), entry, message);
+    }
     String instead =
         newest == plan.generation()
             ? ""
@@ -515,19 +523,56 @@ public final class DriftScan {
         .setPlanner(plan.origin().planner())
         .setRule(refusal.map(Refusal::rule).orElse(""))
         .setDetail((instead + why + gate(entry)).strip());
-    refusal
-        .flatMap(it -> overrideAdvice(it, entry, newest))
-        .ifPresent(
-            advice -> message.setNextStep("%s %s.".formatted(message.getNextStep(), advice)));
   }
 
-  /// The command has the name at which the guard refuses, which the caller may not be allowed to
-  /// read.
-  private Optional<String> overrideAdvice(Refusal refusal, Planned entry, long plan) {
-    return Redaction.hides(refusal, this::isWanted)
-            || isBudgetOfOtherZone(refusal, state.zones().at(entry.listedAs()))
-        ? Optional.of("To see what allows it, run 'holdfast plan diff PLAN'")
-        : NeededOverrides.adviceForRow(refusal, entry.name(), plan, state);
+  /// Adds the command that lets the row's edit pass, and returns the words for the further refusals
+  /// that this command lifts.
+  private String offerOverride(Refusal first, Planned entry, DriftEntry.Builder message) {
+    long plan = entry.waits().newest();
+    NameState name = state.zones().at(entry.listedAs());
+    // The command has the names at which the guards refuse, and the caller may not read all zones.
+    Predicate<Refusal> isShown =
+        it -> !Redaction.hides(it, this::isWanted) && !isBudgetOfOtherZone(it, name);
+    if (!isShown.test(first)) {
+      message.setNextStep(
+          message.getNextStep() + " To see what allows it, run 'holdfast plan diff PLAN'.");
+      return "";
+    }
+    List<Refusal> further =
+        first instanceof Refusal.DeadAnswer ? List.of() : trials.liftable(plan, entry.listedAs());
+    List<NeededOverride> lifted =
+        Stream.concat(Stream.of(first), further.stream().filter(isShown))
+            .flatMap(it -> NeededOverrides.of(it).stream())
+            .distinct()
+            .toList();
+    message
+        .setNeededOverride(OverrideAdvice.union(lifted))
+        .setNextStep(
+            "%s %s."
+                .formatted(
+                    message.getNextStep(), NeededOverrides.adviceForRow(first, plan, state)));
+    return alsoRefused(lifted.subList(1, lifted.size()), entry.name());
+  }
+
+  /// Such as "; also refused by velocity, and by max-removal at docs.example.".
+  private static String alsoRefused(List<NeededOverride> further, DomainName row) {
+    Map<String, List<String>> rulesByName = new LinkedHashMap<>();
+    further.forEach(it ->
+        rulesByName
+            .computeIfAbsent(it.getEndpoints(0), _ -> new ArrayList<>())
+            .add(it.getRules(0)));
+    List<String> parts = new ArrayList<>();
+    rulesByName.forEach((name, rules) ->
+        parts.add(
+            "by "
+                + String.join(" and ", rules)
+                + (name.equals(row.toString()) ? "" : " at " + name)));
+    if (parts.size() > FURTHER_NAMES_SHOWN + 1) {
+      int others = parts.size() - FURTHER_NAMES_SHOWN;
+      parts.subList(FURTHER_NAMES_SHOWN, parts.size()).clear();
+      parts.add("at %d more names, which the next step lists".formatted(others));
+    }
+    return parts.isEmpty() ? "" : "; also refused " + String.join(", and ", parts);
   }
 
   private static boolean isBudgetOfOtherZone(Refusal refusal, NameState name) {
@@ -574,7 +619,8 @@ public final class DriftScan {
   private DriftCause triedCause(Planned planned) {
     Optional<Refusal> refusal = trials.refusal(planned.waits().newest(), planned.listedAs());
     if (refusal.isPresent()) {
-      DriftCause cause = new Reason.Refused(planned.waits().newest(), refusal.get()).cause();
+      DriftCause cause =
+          new Reason.Refused(planned.waits().newest(), refusal.get(), List.of()).cause();
       if (cause != DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE) {
         return cause;
       }

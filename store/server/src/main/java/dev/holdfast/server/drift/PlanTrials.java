@@ -4,9 +4,11 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.refusal.HiddenRefusals;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -23,6 +25,8 @@ public final class PlanTrials {
 
   /// By generation, and by the name as the plan lists it.
   private final Map<Long, NavigableMap<DomainName, PlanPreview>> tried = new HashMap<>();
+
+  private final Map<PlanPreview, HiddenRefusals> searched = new IdentityHashMap<>();
 
   private int triedNames;
 
@@ -60,6 +64,21 @@ public final class PlanTrials {
         .or(() -> whole.stream().filter(one -> one.endpoint().equals(apex)).findFirst())
         .or(() -> whole.stream().findFirst())
         .or(() -> own.stream().findFirst());
+  }
+
+  /// All refusals at this name that an override can lift, except `dead-answer`. This takes further
+  /// previews of its slice, so only the names that are shown ask for it.
+  List<Refusal> liftable(long generation, DomainName listedAs) {
+    return searched
+        .computeIfAbsent(
+            preview(generation, listedAs),
+            first ->
+                HiddenRefusals.of(
+                    ranges.state(),
+                    ranges.plan(generation),
+                    slice(names.apply(generation), listedAs),
+                    first))
+        .at(listedAs);
   }
 
   /// The preview of the slice that has this name.

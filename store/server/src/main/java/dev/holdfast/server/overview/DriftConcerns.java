@@ -101,13 +101,19 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
       return Optional.of(concern.setNextStep("'holdfast drift' shows the causes."));
     }
     DriftEntry example = scan.message(first);
-    // The detail can mention names of other zones.
+    // The detail and the override can mention names of other zones.
+    String nextStep =
+        viewer.seesAll() || !example.hasNeededOverride()
+            ? Advice.forDrift(List.of(example))
+            : Advice.command(
+                "'holdfast drift %s' shows the refusal, and the command that allows the change.",
+                example.getName());
     return Optional.of(
         concern
             .setCause(
                 planners(entries) + (viewer.seesAll() ? example.getDetail() : example.getRule()))
             .setGeneration(example.getGeneration())
-            .setNextStep(Advice.forDrift(List.of(example))));
+            .setNextStep(nextStep));
   }
 
   private Severity severity(DriftCause cause, Instant since) {

@@ -53,7 +53,9 @@ final class EndpointResults {
         .setOutcome(Verdict.Outcome.OUTCOME_REFUSED)
         .setLiveGeneration(Refusals.live(after, owner))
         .addAllRefusals(
-            refusals.stream().map(refusal -> Refusals.message(refusal, command, after)).toList())
+            refusals.stream()
+                .map(refusal -> Refusals.message(refusal, refusals, command, after))
+                .toList())
         .build();
   }
 

@@ -1,10 +1,7 @@
 package dev.holdfast.server.plan;
 
 import dev.holdfast.contract.Limits;
-import dev.holdfast.endpoint.Change;
-import dev.holdfast.protocol.controls.OverrideTransitions;
 import dev.holdfast.protocol.plans.PlanPreview;
-import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -14,7 +11,6 @@ import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.NeededOverride;
 import java.time.Instant;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -84,15 +80,8 @@ final class OverrideSearch {
   }
 
   private State withOverride() {
-    Command.GrantOverride grant =
-        new Command.GrantOverride(
-            List.copyOf(rules),
-            names.stream().map(DomainName::ofEndpoint).toList(),
-            Limits.OVERRIDE_LIFE_MAX,
-            1,
-            true,
-            diff.command().generation());
-    Change change = new Change(caller, "", state.clock(), state.revision() + 1);
-    return OverrideTransitions.grantOverride(state, grant, change).state();
+    NeededOverride found =
+        NeededOverride.newBuilder().addAllRules(rules).addAllEndpoints(names).build();
+    return NeededOverrides.granted(state, found, diff.command().generation(), caller);
   }
 }

@@ -24,6 +24,7 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Verdict;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.NameState;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -81,16 +82,16 @@ record PlanDiff(
                 change.widensPools() && !(verdict instanceof PlanPreview.Verdict.Overtaken));
     live(owner).ifPresent(diff::setLive);
     for (Refusal refusal : verdict.refusals()) {
-      diff.addRefusals(message(refusal));
+      diff.addRefusals(message(refusal, verdict.refusals()));
     }
     return diff.build();
   }
 
   /// A preview of files has no digest, because it cannot be enacted.
-  dev.holdfast.v1.Refusal message(Refusal refusal) {
+  dev.holdfast.v1.Refusal message(Refusal refusal, List<Refusal> shown) {
     return digest.isEmpty()
-        ? Refusals.previewedInFiles(refusal, command, state)
-        : Refusals.previewed(refusal, command, state);
+        ? Refusals.previewedInFiles(refusal, shown, command, state)
+        : Refusals.previewed(refusal, shown, command, state);
   }
 
   /// A plan that follows files is not refused for such values, so its verdict does not show them.

@@ -261,7 +261,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
         .setWouldEnactCount(endpoints.size() - unchanged - refused);
     preview.refusalsOfWholeChange().stream()
         .limit(Limits.NAMES_PER_CALL)
-        .forEach(it -> part.addChangeRefusals(diff.message(it)));
+        .forEach(it -> part.addChangeRefusals(diff.message(it, List.of())));
     endpoints.forEach((owner, desired) -> {
       EndpointDiff endpoint =
           planned.containsKey(owner)

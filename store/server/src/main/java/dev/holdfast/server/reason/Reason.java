@@ -62,7 +62,9 @@ public sealed interface Reason {
   record CoveredPlan(long plan, long newer) implements Reason {}
 
   /// A dry run of a waiting plan was refused.
-  record Refused(long plan, Refusal refusal) implements Reason {}
+  ///
+  /// @param ofName all refusals of the name, each of which is a reason
+  record Refused(long plan, Refusal refusal, List<Refusal> ofName) implements Reason {}
 
   /// @param types those of the marked record sets that no rollback accounts for
   record ChangedManually(Provenance.ByHand edit, List<RecordType> types) implements Reason {}

@@ -307,7 +307,7 @@ public final class ReasonText {
     return Explained.of(
         "Plan %d is held: %s".formatted(refused.plan(), RefusalText.withoutNextStep(shown, state)),
         RefusalText.nextStep(shown),
-        NeededOverrides.adviceForPlan(shown, refused.plan(), state).orElse(""));
+        NeededOverrides.adviceForPlan(shown, refused.ofName(), refused.plan(), state).orElse(""));
   }
 
   public static String sentence(Reason.CoveredPlan covered) {

@@ -14,6 +14,7 @@ import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
@@ -400,9 +401,9 @@ public final class Reasons {
     PlannedChange change = preview.changeAt(listedAs);
     if (!change.isEmpty()) {
       found.add(new WaitingPlan(plan, listedAs, Optional.of(change.after())));
-      Stream.concat(
-              preview.at(listedAs).refusals().stream(), preview.refusalsOfWholeChange().stream())
-          .forEach(it -> found.add(new Reason.Refused(plan.generation(), it)));
+      List<Refusal> ofName = preview.at(listedAs).refusals();
+      Stream.concat(ofName.stream(), preview.refusalsOfWholeChange().stream())
+          .forEach(it -> found.add(new Reason.Refused(plan.generation(), it, ofName)));
     }
   }
 }

@@ -125,10 +125,11 @@ const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) => [
   version(files) || 'files without a commit or number',
 ];
 
-// An override is for the listed names only. Commas separate them, so a comma within a name is written as its DNS escape.
-function withNames(step = '', entries) {
-  const names = entries.map(entry => entry.name.replaceAll(',', '\\044')).join(',');
-  return step.replace('--at NAMES', () => command`--at ${names}`);
+// One override serves all entries with this step. Commas separate its names, so a comma within a name is written as its DNS escape.
+function withOverride(step = '', entries) {
+  const all = field => [...new Set(entries.flatMap(entry => entry.neededOverride?.[field] || []))].sort();
+  const names = all('endpoints').map(name => name.replaceAll(',', '\\044'));
+  return step.replace('--rule RULES', () => command`--rule ${all('rules').join(',')}`).replace('--at NAMES', () => command`--at ${names.join(',')}`);
 }
 
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
@@ -147,7 +148,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
         'Next steps',
         ul(
           {},
-          [...steps].map(([step, alike]) => li({}, strong({}, why(alike[0].cause)), ': ', withNames(step, alike))),
+          [...steps].map(([step, alike]) => li({}, strong({}, why(alike[0].cause)), ': ', withOverride(step, alike))),
         ),
       ),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),

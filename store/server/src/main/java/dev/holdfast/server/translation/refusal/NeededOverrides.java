@@ -1,15 +1,21 @@
 package dev.holdfast.server.translation.refusal;
 
+import dev.holdfast.contract.Limits;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guard.Violation;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.mapping.OverrideAdvice;
+import dev.holdfast.protocol.controls.OverrideTransitions;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.NeededOverride;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds the override that lifts a refusal.
 public final class NeededOverrides {
@@ -43,22 +49,55 @@ public final class NeededOverrides {
     return Optional.of(OverrideAdvice.needed(rule, name.toString()));
   }
 
-  /// The sentence with the command that lets the plan of `generation` pass `refusal`, and no other
-  /// refusal.
-  public static Optional<String> adviceForPlan(Refusal refusal, long generation, State state) {
-    return of(refusal).map(needed -> advice(refusal, needed, generation, state));
+  /// What a printed command lifts: `refusal`, and the other guards in `shown` that refuse the same
+  /// name. A deletion often breaks three guards at once, and should need only one command. But
+  /// nobody who allows a change means to send clients to dead backends, so `dead-answer` always has
+  /// a command of its own.
+  ///
+  /// @param shown the refusals that the reader sees together with `refusal`
+  public static Optional<NeededOverride> of(Refusal refusal, List<Refusal> shown) {
+    return of(refusal)
+        .map(own ->
+            OverrideAdvice.union(
+                Stream.concat(Stream.of(refusal), shown.stream())
+                    .filter(it -> it.endpoint().equals(refusal.endpoint()))
+                    .filter(it ->
+                        it instanceof Refusal.DeadAnswer == refusal instanceof Refusal.DeadAnswer)
+                    .flatMap(it -> of(it).stream())
+                    .filter(it -> it.getEndpointsList().equals(own.getEndpointsList()))
+                    .toList()));
   }
 
-  /// As [#adviceForPlan], for the row `listed` of a list. If the guard refuses at that name, the
-  /// command has the placeholder `NAMES`, so that the list can print it once for many rows.
-  public static Optional<String> adviceForRow(
-      Refusal refusal, DomainName listed, long generation, State state) {
-    return of(refusal)
-        .map(needed ->
-            needed.getEndpoints(0).equals(listed.toString())
-                ? needed.toBuilder().setEndpoints(0, "NAMES").build()
-                : needed)
-        .map(needed -> advice(refusal, needed, generation, state));
+  /// The sentence with the command that grants the plan of `generation` the override
+  /// [of][#of(Refusal, List)] `refusal`.
+  public static Optional<String> adviceForPlan(
+      Refusal refusal, List<Refusal> shown, long generation, State state) {
+    return of(refusal, shown).map(needed -> advice(refusal, needed, generation, state));
+  }
+
+  /// As [#adviceForPlan], for a row of a list. The command has the placeholders `RULES` and
+  /// `NAMES`, so that the list can print it once for many rows. That of `dead-answer` names its
+  /// rule, and so is never the command of another row.
+  public static String adviceForRow(Refusal refusal, long generation, State state) {
+    String rules = refusal instanceof Refusal.DeadAnswer ? refusal.rule() : "RULES";
+    return advice(refusal, OverrideAdvice.needed(rules, "NAMES"), generation, state);
+  }
+
+  /// A copy of `state` in which the plan of `generation` has the override `needed`.
+  public static State granted(State state, NeededOverride needed, long generation, String caller) {
+    Command.GrantOverride grant =
+        new Command.GrantOverride(
+            needed.getRulesList(),
+            needed.getEndpointsList().stream()
+                .limit(Limits.NAMES_PER_CALL)
+                .map(DomainName::ofEndpoint)
+                .toList(),
+            Limits.OVERRIDE_LIFE_MAX,
+            1,
+            true,
+            generation);
+    Change change = new Change(caller, "", state.clock(), state.revision() + 1);
+    return OverrideTransitions.grantOverride(state, grant, change).state();
   }
 
   private static String advice(

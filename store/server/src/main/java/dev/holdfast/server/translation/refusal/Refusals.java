@@ -32,11 +32,13 @@ public final class Refusals {
   /// @param header the revision and log position of the decision
   public static Failure failure(
       Outcome.Refused refused, Command command, State after, ResponseHeader header) {
-    List<Refusal> messages =
+    var shown =
         refused.refusals().stream()
             .limit(Limits.NAMES_PER_CALL)
-            .map(refusal -> message(Permissions.disclosed(refusal, command), command, after))
+            .map(refusal -> Permissions.disclosed(refusal, command))
             .toList();
+    List<Refusal> messages =
+        shown.stream().map(refusal -> message(refusal, shown, command, after)).toList();
     int count = refused.refusals().size();
     if (refused.refusals().getFirst() instanceof RequestForgotten request) {
       return forgotten(request.requestId(), "long ago");
@@ -72,6 +74,15 @@ public final class Refusals {
 
   public static Refusal message(
       dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
+    return message(refusal, List.of(), command, after);
+  }
+
+  /// @param shown the refusals that the reader sees together with this one
+  public static Refusal message(
+      dev.holdfast.protocol.state.Refusal refusal,
+      List<dev.holdfast.protocol.state.Refusal> shown,
+      Command command,
+      State after) {
     Refusal message = message(refusal);
     Refusal.Builder detailed =
         message.toBuilder()
@@ -80,7 +91,7 @@ public final class Refusals {
                     .orElseGet(() ->
                         RefusalText.of(refusal, after)
                             + left(command, after)
-                            + nextSteps(refusal, command, after)));
+                            + nextSteps(refusal, shown, command, after)));
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       detailed
           .setOfferedGeneration(command.enactedPlan())
@@ -92,8 +103,17 @@ public final class Refusals {
   /// A refusal in a preview, as the caller of the current call may read it.
   public static Refusal previewed(
       dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
+    return previewed(refusal, List.of(), command, state);
+  }
+
+  public static Refusal previewed(
+      dev.holdfast.protocol.state.Refusal refusal,
+      List<dev.holdfast.protocol.state.Refusal> shown,
+      Command command,
+      State state) {
     Refusal.Builder message =
-        message(Redaction.of(refusal, state, CallerInterceptor.name()), command, state).toBuilder();
+        message(Redaction.of(refusal, state, CallerInterceptor.name()), shown, command, state)
+            .toBuilder();
     if (message.hasNeededOverride() && !(command instanceof Command.EnactPlan)) {
       String grant = OverrideAdvice.commandForNames(message.getNeededOverride());
       message.getNeededOverrideBuilder().setCommand(grant);
@@ -103,14 +123,17 @@ public final class Refusals {
 
   /// As [#previewed], for files that are no plan yet.
   public static Refusal previewedInFiles(
-      dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
+      dev.holdfast.protocol.state.Refusal refusal,
+      List<dev.holdfast.protocol.state.Refusal> shown,
+      Command command,
+      State state) {
     Refusal message = previewed(refusal, command, state);
     return message.hasNeededOverride()
         ? message.toBuilder()
             .setMessage(
                 RefusalText.of(refusal, state)
                     + ". "
-                    + OverrideAdvice.forFiles(message.getNeededOverride()))
+                    + OverrideAdvice.forFiles(NeededOverrides.of(refusal, shown).orElseThrow()))
             .build()
         : message;
   }
@@ -142,9 +165,12 @@ public final class Refusals {
 
   /// The next steps that depend on the command.
   private static String nextSteps(
-      dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
+      dev.holdfast.protocol.state.Refusal refusal,
+      List<dev.holdfast.protocol.state.Refusal> shown,
+      Command command,
+      State after) {
     if (command instanceof Command.EnactPlan enact) {
-      return NeededOverrides.adviceForPlan(refusal, enact.generation(), after)
+      return NeededOverrides.adviceForPlan(refusal, shown, enact.generation(), after)
           .map(". "::concat)
           .orElse("");
     }
