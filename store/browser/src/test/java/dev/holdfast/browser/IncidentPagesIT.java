@@ -17,8 +17,14 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.ImportZoneRequest;
+import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanSource;
+import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.Zone;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -29,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -215,6 +222,51 @@ class IncidentPagesIT {
         .not()
         .containsText(Pattern.compile("another name|the correction"));
     inspect(page, "audit");
+  }
+
+  @Test
+  void theAuditLogShowsAChangeOfTheSoa() {
+    Zone zone = client.zones().find("eu.example.").orElseThrow();
+    client
+        .zones()
+        .importPlan(
+            ImportZoneRequest.newBuilder()
+                .setZone(zone.getName())
+                .setSoa(zone.getSoa().toBuilder().setMinimumSeconds(2_592_000))
+                .setSerial(2027)
+                .addEndpoints(SoaMessages.placeholder(zone.getName()))
+                .build());
+
+    open("audit?name=eu.example.");
+
+    assertThat(page.locator("tbody"))
+        .containsText(Pattern.compile("ada.*− SOA .*\\+ SOA .* 2027 \\d+ \\d+ \\d+ 2592000"));
+    assertThat(page.locator("tbody")).not().containsText("Other names");
+  }
+
+  @Test
+  void driftShowsOneOverrideForTheRefusedNamesOfAPlan() {
+    enact("the first address", RIGHT, WWW, "api.eu.example.");
+    long plan =
+        client
+            .plans()
+            .submit(
+                OpenPlanRequest.newBuilder()
+                    .setPlanner("planner-1")
+                    .setSource(PlanSource.PLAN_SOURCE_FILES)
+                    .build(),
+                _ ->
+                    Stream.of("api.eu.example.", WWW)
+                        .map(name -> PlannedEndpoint.newBuilder().setName(name).build())
+                        .toList())
+            .getGeneration();
+
+    open("drift");
+
+    assertThat(region(page, "Next steps"))
+        .containsText(
+            "'holdfast override grant --plan %d --rule never-empty --at api.eu.example.,%s --reason TEXT'"
+                .formatted(plan, WWW));
   }
 
   @Test
