@@ -294,6 +294,7 @@ class RecordChecksIT {
     Cli transacted =
         run("records", "transact", transaction(mistake.change().in(newZone())), "--output", "json");
     Cli imported = run("zone", "import", zoneFile(newZone(), mistake.change()));
+    Cli enacted = run("plan", "submit", zoneFile(newZone(), mistake.change()), "--enact");
     JsonObject ofConsole =
         console(
             "api/holdfast.v1.RecordSetService/Transact",
@@ -302,7 +303,7 @@ class RecordChecksIT {
     for (JsonObject response : List.of(json(put), json(transacted), ofConsole)) {
       assertThat(checksInHeader(response)).isEqualTo(expected);
     }
-    for (Cli write : List.of(put, transacted, imported)) {
+    for (Cli write : List.of(put, transacted, imported, enacted)) {
       assertThat(write.succeeded().err()).containsOnlyOnce(mistake.words());
     }
   }

@@ -131,6 +131,21 @@ class UpdateConcernsTest {
   }
 
   @Test
+  void theNodeThatReceivesAnUpdateLogsItsWarnings() {
+    try (LogLines log = LogLines.of("dev.holdfast.server.update.UpdateWarnings")) {
+      assertThat(
+              program.send(
+                  cluster.follower(), Updater.put("alias.example.", "CNAME", "gone.example.")))
+          .isEqualTo("NOERROR");
+
+      assertThat(log.lines())
+          .singleElement()
+          .asString()
+          .contains("by program", "missing-target", "leads to gone.example.");
+    }
+  }
+
+  @Test
   void aNameThatLosesItsWildcardIsReportedUntilItHasAnAddress() {
     String name = "shop.apps.example.";
     RunningNode follower = cluster.follower();

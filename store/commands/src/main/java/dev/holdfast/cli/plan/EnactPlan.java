@@ -63,7 +63,7 @@ final class EnactPlan extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     EnactPlanRequest request =
         EnactPlanRequest.newBuilder()
-            .setHeader(warnings.in(change.header()))
+            .setHeader(warnings.in(change.headerOfAct()))
             .setGeneration(generation)
             .addAllEndpoints(names)
             .setAllEndpoints(names.isEmpty())

@@ -5,6 +5,7 @@ import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SourceSubmission;
 import dev.holdfast.agents.planner.SubmittedFiles;
+import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.OverrideOptions;
@@ -32,7 +33,6 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.ReadOptions;
-import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SealPlanResponse;
 import dev.holdfast.v1.StatusRequest;
 import java.io.IOException;
@@ -411,7 +411,7 @@ final class SubmitPlan extends ClusterCommand {
           .plans()
           .enact(
               EnactPlanRequest.newBuilder()
-                  .setHeader(RequestHeader.newBuilder().setReason(why))
+                  .setHeader(ChangeOptions.headerOfAct(why, ""))
                   .setGeneration(generation)
                   .setWantedOnly(wantedOnly)
                   .setAllEndpoints(true)

@@ -20,6 +20,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.refresh.RestoredBackends;
+import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Zone;
@@ -42,8 +43,9 @@ public record Reviews(
     Supplier<InternalNetworks> internalNetworks,
     Supplier<PrivateZones> privateZones) {
 
-  /// The warnings of an accepted command. Enactments get only the checks of the node's settings,
-  /// because enactors read no warnings and plans are large.
+  /// The warnings of an accepted command. The records of a plan are reviewed only for a client that
+  /// asks for the effect, because enactors read no warnings and plans are large. An import has [its
+  /// own review][#ofImport].
   ///
   /// @param act with a state from before the command, and one from after it. Other changes may lie
   ///   between the two
@@ -51,7 +53,9 @@ public record Reviews(
   Warnings ofAccepted(Message request, AppliedCommand act, long revision) {
     Warnings warnings = new Warnings();
     addOfSettings(act.command(), act.after(), warnings);
-    if (!(Traits.of(act.command(), act.before()).work() instanceof Work.Enacting)) {
+    if (request instanceof EnactPlanRequest enact
+        ? enact.getHeader().getWithEffect()
+        : !(Traits.of(act.command(), act.before()).work() instanceof Work.Enacting)) {
       review(request, act, revision, warnings);
     }
     return warnings;

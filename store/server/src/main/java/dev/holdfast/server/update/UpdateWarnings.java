@@ -28,7 +28,7 @@ final class UpdateWarnings {
       if (!LEFT_OUT.contains(warning.getCheck())) {
         lines.log(leftOut ->
             log.warn(
-                "A DNS UPDATE by {} has failed the check {}. {}{}",
+                "A DNS UPDATE by {} was applied with a warning of the check {}. {}{}",
                 caller,
                 warning.getCheck(),
                 warning.getText(),
