@@ -52,6 +52,10 @@ final class ScriptedBugs {
             "containment",
             edit(PLANNER + "FilesDigest.java", "return others.isEmpty()", "return true")),
         of(
+            "aRollOutLastsWhileAnEarlierPlanOfItsFilesWaits",
+            "containment",
+            edit(PLANNER + "Proposer.java", "|| isOfSameFiles(plan, files)", "")),
+        of(
             "anAliasBesideAStaticFamilyLosesWhatItsTargetLoses",
             "fail-over",
             edit(SELECTION + "Answers.java", "&& contents.has(other)", "&& false")),

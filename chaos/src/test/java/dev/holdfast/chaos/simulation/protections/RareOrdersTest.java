@@ -43,6 +43,23 @@ public class RareOrdersTest {
   }
 
   @Test
+  public void aRollOutLastsWhileAnEarlierPlanOfItsFilesWaits() {
+    Script run = new Script(1);
+    Stated.Fixed text = Stated.Fixed.of(60, List.of("\"v1\""));
+    run.operator.setStages(SHOP);
+    run.write("n1 n2 n3", fixed(3));
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+
+    run.operator.put(name("n3"), RecordType.TXT, text);
+    run.agents.plan(0, true);
+    run.operator.deleteText(name("n3"));
+    run.operator.advanceRollOuts();
+
+    assertThat(run.operator.rollOut(SHOP)).isPresent();
+  }
+
+  @Test
   public void anAliasBesideAStaticFamilyLosesWhatItsTargetLoses() {
     Script run = new Script(1);
     run.write(

@@ -336,7 +336,7 @@ final class Proposer {
       BiPredicate<EndpointStatus, EndpointStatus.Waiting> repeats =
           (name, plan) ->
               name.zone().filter(zones::contains).isPresent()
-                  && !plan.fitsZoneLimits()
+                  && (!plan.fitsZoneLimits() || isOfSameFiles(plan, files))
                   && (!Reconciler.isAtomic(plan) || overtaken.contains(plan.generation()));
       List<DomainName> waiting =
           listener.waiting().stream()
@@ -348,6 +348,12 @@ final class Proposer {
               .toList();
       var _ = fill(waiting, new Reconciler(files, known, repeats), revision, proposed, left);
     }
+  }
+
+  /// A rollout asks only the newest plan of its files whether names still wait. If that plan lacked
+  /// some, a gate could end the rollout early, and an abort could no longer undo its first stages.
+  private static boolean isOfSameFiles(EndpointStatus.Waiting plan, FilesInForce files) {
+    return plan.origin().files().digest() == files.version().digest();
   }
 
   private static boolean isWithinAny(DomainName owner, Set<DomainName> zones) {
