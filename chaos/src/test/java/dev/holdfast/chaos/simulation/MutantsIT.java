@@ -35,6 +35,7 @@ class MutantsIT {
             ProtectionBugs.all(),
             FailOverBugs.all(),
             UndoBugs.all(),
+            ResolverBugs.all(),
             SnapshotBugs.ofProtections(),
             FollowerBugs.all()));
   }

@@ -19,6 +19,7 @@ class MutationsTest {
     "dev.holdfast.chaos.simulation.ProtectionBugs#all",
     "dev.holdfast.chaos.simulation.FailOverBugs#all",
     "dev.holdfast.chaos.simulation.UndoBugs#all",
+    "dev.holdfast.chaos.simulation.ResolverBugs#all",
     "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
     "dev.holdfast.chaos.simulation.UndoBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#all",

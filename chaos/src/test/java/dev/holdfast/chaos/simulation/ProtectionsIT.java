@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// With all protections switched on, failover, containment, undo, retirement, truth and progress
-/// hold, no name becomes empty, and no generation goes back. [MutantsIT] shows that such runs find
-/// bugs.
+/// With all protections switched on, failover, containment, undo, retirement, truth, secrecy,
+/// advice, atomicity, audit and progress hold, no client loses its last address, and no generation
+/// goes back. [MutantsIT] shows that such runs find bugs.
 @ExtendWith(QuietAgents.class)
 class ProtectionsIT {
 
@@ -23,6 +23,10 @@ class ProtectionsIT {
   private static final Set<Situation> RARE =
       Set.of(
           Situation.SILENT_VOTER,
+          Situation.REST_IN_OTHER_PLAN,
+          Situation.SUBTREE_BEYOND_STAGE,
+          Situation.WILDCARD_HIDDEN,
+          Situation.RETURN_IN_ATOMIC_PLAN,
           Situation.WEIGHT_KEPT,
           Situation.DEAD_EDIT_OF_OPERATOR,
           Situation.EMPTIED_BY_CLOSING,

@@ -30,16 +30,6 @@ final class Answers {
     return false;
   }
 
-  /// As [#hasAddress], but follows CNAMEs into other zones. A target outside the store counts as
-  /// having an address. The CNAMEs must not form a loop.
-  static boolean leadsToAddress(Zones zones, DomainName owner) {
-    return hasAddress(zones, owner)
-        || Lookup.answer(zones, owner, RecordType.CNAME).answer().stream()
-            .flatMap(owned -> owned.set().rdata().stream())
-            .map(target -> DomainName.fromWire(target.toBytes()))
-            .anyMatch(target -> zones.enclosing(target).isEmpty() || leadsToAddress(zones, target));
-  }
-
   /// What a name would answer if all backends were healthy. The simulated files have only one pool
   /// in a record, and give such a record a TTL that no other has.
   static RecordSets unimpaired(Wanted wanted) {

@@ -6,6 +6,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -20,8 +21,11 @@ public final class ForwardOnly implements Promise {
     if (before.zones() == step.state().zones()) {
       return;
     }
-    for (Zone zone : step.state().zones().all()) {
-      zone.endpoints().forEach(this::judge);
+    Zones zones = step.state().zones();
+    for (Zone zone : zones.all()) {
+      // Both sides of a zone cut can have an endpoint of the same name.
+      zone.endpoints()
+          .forEach((owner, endpoint) -> judge(zones.nameIn(zone.name(), owner), endpoint));
     }
   }
 

@@ -14,42 +14,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 
 /// A name with an address keeps at least one, unless an override permits otherwise. Checked by its
 /// DNS answers before and after.
-public final class NeverEmpty implements Promise {
+final class NeverEmpty implements Promise {
 
   private static final String GUARD = "never-empty";
 
   private final List<DomainName> names;
-  private final BiPredicate<Zones, DomainName> hasAddress;
-  private final BiPredicate<Step, DomainName> isExempt;
+
   private final Counter<CoverageGoal> counter;
   private final Map<DomainName, TreeSet<Long>> emptied = new HashMap<>();
 
   /// @param names all names that are queried
   NeverEmpty(List<DomainName> names, Counter<CoverageGoal> counter) {
-    this(names, Answers::hasAddress, (_, _) -> false, counter);
-  }
-
-  private NeverEmpty(
-      List<DomainName> names,
-      BiPredicate<Zones, DomainName> hasAddress,
-      BiPredicate<Step, DomainName> isExempt,
-      Counter<CoverageGoal> counter) {
     this.names = names;
-    this.hasAddress = hasAddress;
-    this.isExempt = isExempt;
     this.counter = counter;
-  }
-
-  /// For names whose CNAMEs may lead to another zone or out of the store.
-  ///
-  /// @param isExempt whether a step may take the last address of a name without an override
-  public static NeverEmpty acrossZones(
-      List<DomainName> names, BiPredicate<Step, DomainName> isExempt) {
-    return new NeverEmpty(names, Answers::leadsToAddress, isExempt, _ -> {});
   }
 
   @Override
@@ -59,11 +39,10 @@ public final class NeverEmpty implements Promise {
       return;
     }
     for (DomainName name : names) {
-      if (!hasAddress.test(now, name) && hasAddress.test(before.zones(), name)) {
-        if (!isExempt.test(step, name)
-            && !counter.exempts(
-                CoverageGoal.EMPTIED_BY_OVERRIDE,
-                isPermitted(before, step.state(), request.command(), name))) {
+      if (!Answers.hasAddress(now, name) && Answers.hasAddress(before.zones(), name)) {
+        if (!counter.exempts(
+            CoverageGoal.EMPTIED_BY_OVERRIDE,
+            isPermitted(before, step.state(), request.command(), name))) {
           throw new BreachException(
               "never empty",
               "%s answers no more, by %s of %s"

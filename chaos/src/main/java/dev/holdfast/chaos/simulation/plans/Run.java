@@ -7,6 +7,7 @@ import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.single.Agents;
+import dev.holdfast.chaos.simulation.single.EnactorView;
 import dev.holdfast.chaos.simulation.single.RunContext;
 import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.chaos.simulation.single.Work;

@@ -9,6 +9,7 @@ import dev.holdfast.rollout.RollOut;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A command with its effects, as the judges see it.
 ///
@@ -23,22 +24,38 @@ record Act(
     Optional<Submitted> plan,
     List<Long> overrides) {
 
+  /// Who has made a plan.
+  enum Author {
+    PLANNER,
+
+    /// A job that submits the planners' source as an atomic plan.
+    ATOMIC_JOB,
+
+    /// A person who submits some entries without a source.
+    PERSON
+  }
+
   /// A sealed plan.
   ///
   /// @param files from which it was made
-  /// @param isManual whether a person has submitted it, and not a planner
   /// @param isOfNewestFiles whether there were no newer files when it was opened
   /// @param atOpening the names when its generation was allocated
+  /// @param inAtomicPlans the names at which an atomic plan waited at that time
   record Submitted(
       long generation,
       PlanFiles files,
-      boolean isManual,
+      Author author,
       boolean isOfNewestFiles,
       Instant openedAt,
-      View atOpening) {
+      View atOpening,
+      Set<DomainName> inAtomicPlans) {
+
+    boolean isManual() {
+      return author == Author.PERSON;
+    }
 
     boolean isSameChangeAs(Submitted other) {
-      return !isManual && !other.isManual && files.equals(other.files);
+      return !isManual() && !other.isManual() && files.equals(other.files);
     }
   }
 
@@ -72,14 +89,12 @@ record Act(
   List<DomainName> written() {
     return before == after
         ? List.of()
-        : Catalogue.ALL.stream().filter(owner -> before.at(owner) != after.at(owner)).toList();
+        : before.names().keySet().stream()
+            .filter(owner -> before.at(owner) != after.at(owner))
+            .toList();
   }
 
   List<DomainName> retired() {
-    return retiredBy(outcome);
-  }
-
-  static List<DomainName> retiredBy(Outcome outcome) {
     return outcome instanceof Outcome.Retired retired ? retired.names() : List.of();
   }
 
@@ -114,6 +129,20 @@ record Act(
 
   boolean isEnactment() {
     return command instanceof Command.EnactPlan;
+  }
+
+  /// Whether the plan adds a name from which one of its earlier slices has hidden the wildcard.
+  boolean completesSubtree(DomainName owner) {
+    return isEnactment()
+        && WideCatalogue.SUBTREE.contains(owner)
+        && !before.serves(owner)
+        && plan.orElseThrow().atOpening.serves(owner)
+        && WideCatalogue.SUBTREE.stream()
+            .anyMatch(it -> before.at(it).fence() == command.enactedPlan());
+  }
+
+  boolean isAtomic() {
+    return plan.filter(it -> it.author == Author.ATOMIC_JOB).isPresent();
   }
 
   /// The zone of a command whose outcome is [Outcome.RollOutMoved].

@@ -44,7 +44,7 @@ final class Catalogue {
   /// The first files lack these names, so that the wildcard answers for them.
   static final List<DomainName> BELOW_WILDCARD = names(SHOP, "a.w b.w c.w d.w");
 
-  private static final List<DomainName> NEW = names(SHOP, "new");
+  static final List<DomainName> NEW = names(SHOP, "new");
   static final List<DomainName> SERVICES =
       join(List.of(names(SHOP, "n1 n2 n3 n4 n5 n6 n7 n8 n9 *.w"), names(BRAND, "b1 b2")));
   private static final List<DomainName> FRONTS =
@@ -68,11 +68,11 @@ final class Catalogue {
 
   private Catalogue() {}
 
-  private static List<DomainName> names(DomainName zone, String labels) {
+  static List<DomainName> names(DomainName zone, String labels) {
     return Stream.of(labels.split(" ")).map(label -> DomainName.of(label + "." + zone)).toList();
   }
 
-  private static List<DomainName> join(List<List<DomainName>> lists) {
+  static List<DomainName> join(List<List<DomainName>> lists) {
     return lists.stream().flatMap(List::stream).toList();
   }
 
@@ -82,7 +82,24 @@ final class Catalogue {
   }
 
   static DomainName zoneOf(DomainName owner) {
-    return owner.isWithin(SHOP) ? SHOP : BRAND;
+    if (owner.isOuterSide()) {
+      return SHOP;
+    }
+    for (DomainName zone : WideCatalogue.ZONES.reversed()) {
+      if (owner.isWithin(zone)) {
+        return zone;
+      }
+    }
+    throw new IllegalArgumentException(owner + " is in no zone of the simulation");
+  }
+
+  /// Whether the name belongs to this zone, and not to one within it.
+  static boolean isIn(DomainName owner, DomainName zone) {
+    return zoneOf(owner).equals(zone);
+  }
+
+  static boolean isBelowWildcard(DomainName owner) {
+    return BELOW_WILDCARD.contains(owner) || WideCatalogue.SUBTREE.contains(owner);
   }
 
   /// Sites and servers are counted from 1. Nothing contacts these addresses.
@@ -107,6 +124,9 @@ final class Catalogue {
 
   /// A new entry for this name.
   static SortedMap<RecordType, Stated> entry(DomainName owner, SeededRandom random) {
+    if (!ALL.contains(owner)) {
+      return WideCatalogue.entry(owner, random);
+    }
     SortedMap<RecordType, Stated> entry = new TreeMap<>();
     if (owner.equals(PAIR.getFirst())) {
       entry.put(RecordType.CNAME, Stated.Fixed.of(60, List.of(PAIR.getLast().toString())));
@@ -177,7 +197,7 @@ final class Catalogue {
   }
 
   /// With weights, the members of each pool have 1, 2, 3 and so on.
-  private static Stated record(
+  static Stated record(
       List<List<String>> chain,
       List<String> office,
       String own,

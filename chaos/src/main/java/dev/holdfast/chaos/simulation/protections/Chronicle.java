@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// All versions of the files, sealed plans and edits of a run. Unlike the store, it forgets
@@ -24,7 +25,12 @@ final class Chronicle {
       Optional<Stated> before,
       Optional<Stated> after,
       Optional<Act.Submitted> plan,
-      boolean isUndo) {}
+      boolean isUndo) {
+
+    boolean isManualChange() {
+      return !isUndo && plan.map(Act.Submitted::isManual).orElse(true);
+    }
+  }
 
   /// @param editsBefore the number of edits before the plan was sealed
   record Sealed(Act.Submitted plan, List<DomainName> names, int editsBefore) {
@@ -91,6 +97,18 @@ final class Chronicle {
 
   boolean isDeleted(Act.Submitted plan) {
     return deleted.contains(plan.generation());
+  }
+
+  /// The names of the atomic plans that are neither live, nor overtaken, nor deleted.
+  Set<DomainName> inAtomicPlans(View view) {
+    return plans.values().stream()
+        .filter(it ->
+            it.plan.author() == Act.Author.ATOMIC_JOB
+                && !isDeleted(it.plan)
+                && it.names.stream()
+                    .allMatch(owner -> view.at(owner).fence() < it.plan.generation()))
+        .flatMap(it -> it.names.stream())
+        .collect(Collectors.toSet());
   }
 
   boolean isAbandoned(Act.Submitted plan) {

@@ -209,7 +209,7 @@ final class Commands {
     if (!desired.isEmpty()
         && send(new Command.OpenPlan(Optional.of(origin)))
             instanceof Outcome.PlanOpened(long generation)) {
-      judges.opened(generation, files, true, false);
+      judges.opened(generation, files, Act.Author.PERSON, false);
       SubmitterProgram.submit(store.calls(CALLER, () -> {}, _ -> {}), generation, desired, random);
     }
   }

@@ -99,7 +99,7 @@ final class EditJudge {
     } else if (act.outcome() instanceof Outcome.RollOutMoved moved
         && moved.phase() != RollOut.Phase.RUNNING) {
       aborted.remove(act.zone());
-      staged.keySet().removeIf(slot -> slot.owner().isWithin(act.zone()));
+      staged.keySet().removeIf(slot -> Catalogue.isIn(slot.owner(), act.zone()));
     }
   }
 
@@ -183,7 +183,7 @@ final class EditJudge {
 
   private void note(Act act, Slot slot) {
     DomainName zone = Catalogue.zoneOf(slot.owner());
-    boolean hadAnswer = act.before().serves(slot.owner());
+    boolean hadAnswer = act.before().serves(slot.owner()) || act.completesSubtree(slot.owner());
     planned.remove(slot);
     if (act.isEnactment() && hadAnswer) {
       planned.put(slot, new Planned(act.plan().orElseThrow().generation(), slot.in(act.before())));
@@ -269,7 +269,7 @@ final class EditJudge {
 
   private void judgeAbort(Act act) {
     staged.forEach((slot, earlier) -> {
-      if (slot.owner().isWithin(act.zone())
+      if (Catalogue.isIn(slot.owner(), act.zone())
           && !earlier.equals(slot.in(act.after()))
           && !slot.in(act.after()).equals(orEarlier.get(slot))
           && !world.exempts(Situation.UNDO_FROZEN, world.isFrozen(slot.owner()))
@@ -348,7 +348,7 @@ final class EditJudge {
   /// other names.
   private boolean isFrozenNewName(Slot slot) {
     return world.isFrozen(slot.owner())
-        && Catalogue.BELOW_WILDCARD.contains(slot.owner())
+        && Catalogue.isBelowWildcard(slot.owner())
         && planned.get(slot).replaced.isEmpty();
   }
 

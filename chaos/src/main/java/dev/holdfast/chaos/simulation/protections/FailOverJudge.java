@@ -147,7 +147,7 @@ final class FailOverJudge {
       List<Reporter> voters =
           running.stream().filter(it -> world.mayPlan(it.caller(), zone)).toList();
       view.names().values().stream()
-          .filter(name -> name.owner().isWithin(zone))
+          .filter(name -> Catalogue.isIn(name.owner(), zone))
           .flatMap(name -> name.probes().stream())
           .distinct()
           .filter(probe -> !probe.isLookup() || view.leavesStore(probe.value()))
@@ -212,7 +212,9 @@ final class FailOverJudge {
     name.wanted()
         .forEach((type, stated) -> {
           if (stated instanceof Stated.Pooled record) {
-            choices.add(new Choice(view, name, type, record, Stated.Client.ELSEWHERE));
+            // An internal pool is no replacement for outsiders, however healthy it is.
+            Stated.Pooled ofOutsiders = record.hasInternalRule() ? record.withoutOffice() : record;
+            choices.add(new Choice(view, name, type, ofOutsiders, Stated.Client.ELSEWHERE));
             if (!record.office().isEmpty()) {
               choices.add(new Choice(view, name, type, record, Stated.Client.OFFICE));
             }
@@ -426,7 +428,8 @@ final class FailOverJudge {
       if (act.isEnactment()
           && members.stream().anyMatch(value -> isUnchecked(value) && isNewCheck(act, value))
           && !world.exempts(
-              Situation.UNCHECKED_PLAN_OF_PERSON, act.plan().orElseThrow().isManual())) {
+              Situation.UNCHECKED_PLAN_OF_PERSON,
+              act.plan().orElseThrow().author() != Act.Author.PLANNER)) {
         throw broken(
             Property.FAIL_OVER, "a planner's edit goes live before its new checks have results");
       }
@@ -438,7 +441,7 @@ final class FailOverJudge {
         throw broken(Property.FAIL_OVER, "an edit replaces a working value with an unchecked one");
       }
       if (act.isEnactment()
-          && !act.plan().orElseThrow().isManual()
+          && act.plan().orElseThrow().author() == Act.Author.PLANNER
           && act.editedTypes(name.owner()).contains(type)
           && added.stream()
               .anyMatch(value ->

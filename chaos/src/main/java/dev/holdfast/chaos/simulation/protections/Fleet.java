@@ -9,10 +9,14 @@ import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.Planner;
+import dev.holdfast.agents.planner.PlannerStore;
+import dev.holdfast.agents.planner.SourceSubmission;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.single.Agents;
+import dev.holdfast.chaos.simulation.single.EnactorView;
 import dev.holdfast.chaos.simulation.single.Store;
 import dev.holdfast.chaos.simulation.single.Work;
 import dev.holdfast.collection.SortedTable;
@@ -45,6 +49,11 @@ final class Fleet {
 
   private static final List<String> ENACTORS = List.of("enactor-1", "enactor-2");
 
+  /// The name of the planners' directory, which their source takes.
+  private static final String SOURCE = "plans";
+
+  private static final String JOB = "job";
+
   private final World world;
   private final Store store;
   private final Judges judges;
@@ -60,7 +69,7 @@ final class Fleet {
   /// The planners that get no newer files.
   private final Set<String> cutOff = new HashSet<>();
 
-  private PlanFiles files = new PlanFiles(new TreeMap<>());
+  private PlanFiles files;
   private DirectoryContents parsed = DirectoryContents.NONE;
   private boolean areFilesBroken;
 
@@ -87,12 +96,14 @@ final class Fleet {
     this.judges = judges;
     this.random = random;
     this.beforeWrite = beforeWrite;
+    this.files = PlanFiles.empty(world.namespace());
     for (int left = plannerCount; left > 0; left--) {
       planners.add(new PlannerProcess(new Reporter("planner-" + left, "planner-" + left)));
     }
     EnactorOptions options = EnactorOptions.DEFAULT.withSliceSize(sliceSize);
     for (String name : ENACTORS) {
-      Work enactor = Agents.enactor(store.calls(name, beforeWrite, _ -> {}), options);
+      SimulatedPlans plans = Agents.sealedPlans(store.calls(name, beforeWrite, _ -> {}));
+      Work enactor = Agents.enactor(new EnactorView(plans, false, _ -> {}), options);
       enactors.add(() -> unlessBusy(name, enactor));
     }
   }
@@ -113,7 +124,7 @@ final class Fleet {
   /// Replaces the files. Each planner gets them at one of its next steps.
   void publish(PlanFiles next) {
     files = next;
-    judges.chronicle().published(next);
+    judges.published(next);
     version += version > 0 ? 1 : 0;
     parsed = directory(next.contents(), version, Optional.empty());
     areFilesBroken = false;
@@ -124,15 +135,46 @@ final class Fleet {
     areFilesBroken = true;
   }
 
-  private static DirectoryContents directory(
+  private DirectoryContents directory(
       PlannedContents contents, long version, Optional<String> problem) {
     SortedMap<DomainName, DirectoryContents.Zone> zones = new TreeMap<>();
-    Catalogue.ZONES.forEach(zone ->
-        zones.put(
-            zone,
-            new DirectoryContents.Zone(
-                !contents.isEmpty(), problem, Optional.of(Checkout.of(version)), false)));
+    world
+        .namespace()
+        .zones()
+        .forEach(zone ->
+            zones.put(
+                zone,
+                new DirectoryContents.Zone(
+                    !contents.isEmpty(), problem, Optional.of(Checkout.of(version)), false)));
     return new DirectoryContents(contents, SortedTable.copyOf(zones), Optional.empty());
+  }
+
+  /// Runs `holdfast plan submit --source --atomic` with the newest files.
+  void submitAtomically() {
+    try {
+      SourceSubmission.submit(
+          SourceSubmission.Request.ofDirectory(SOURCE, SOURCE).atomicIf(true),
+          parsed,
+          FilesHistory.NONE,
+          Agents.plannerStore(
+              JOB,
+              store.calls(
+                  JOB, () -> {}, outcome -> tellJudges(outcome, files, Act.Author.ATOMIC_JOB)),
+              random),
+          world::now);
+    } catch (PlannerStore.NotAcceptedException refusal) {
+      world.eventLog().log(JOB, () -> "fails: " + refusal.getMessage());
+    }
+  }
+
+  /// Tells the judges from which files an agent has made its last command.
+  private void tellJudges(Outcome outcome, PlanFiles own, Act.Author author) {
+    if (outcome instanceof Outcome.PlanOpened(long generation)) {
+      judges.opened(generation, own, author, own == files);
+    } else if (outcome instanceof Outcome.PlanSealed
+        || outcome instanceof Outcome.VersionsOffered) {
+      judges.movedHeads().forEach(zone -> judges.retirements().accepted(zone, own, judges.view()));
+    }
   }
 
   int somePlanner() {
@@ -298,7 +340,7 @@ final class Fleet {
     private final Planner planner;
 
     private RetirementJudge.Directory found = RetirementJudge.Directory.GONE;
-    private PlanFiles own = new PlanFiles(new TreeMap<>());
+    private PlanFiles own = PlanFiles.empty(world.namespace());
     private DirectoryContents directory = DirectoryContents.NONE;
 
     private boolean isPaused;
@@ -313,7 +355,7 @@ final class Fleet {
       this.planner =
           Agents.planner(
               name,
-              new Planner.Identity(reporter.planner(), "plans", ""),
+              new Planner.Identity(reporter.planner(), SOURCE, ""),
               () -> directory,
               FilesHistory.NONE,
               checks,
@@ -361,17 +403,10 @@ final class Fleet {
     private void wrote(Outcome outcome) {
       hasLostReport |=
           outcome.refusals().stream().anyMatch(Refusal.NoSuchPlanner.class::isInstance);
-      if (outcome instanceof Outcome.PlanOpened(long generation)) {
-        judges.opened(generation, own, false, own == files);
-
-      } else if (outcome instanceof Outcome.PlannerReported) {
+      if (outcome instanceof Outcome.PlannerReported) {
         judges.retirements().reported(name, found);
-      } else if (outcome instanceof Outcome.PlanSealed
-          || outcome instanceof Outcome.VersionsOffered) {
-        judges
-            .movedHeads()
-            .forEach(zone -> judges.retirements().accepted(zone, own, judges.view()));
       }
+      tellJudges(outcome, own, Act.Author.PLANNER);
     }
 
     /// The files have both zones, so a planner with a role in only one of them only checks
@@ -412,7 +447,7 @@ final class Fleet {
 
     void loseFiles() {
       ifRunning(() -> {
-        own = new PlanFiles(new TreeMap<>());
+        own = PlanFiles.empty(world.namespace());
         directory = DirectoryContents.NONE;
         found = RetirementJudge.Directory.GONE;
         planner.followFiles();

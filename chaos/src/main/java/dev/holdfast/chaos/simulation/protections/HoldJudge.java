@@ -78,7 +78,7 @@ final class HoldJudge {
                 || restored.stream()
                     .anyMatch(it ->
                         it.type().equals(slot.type())
-                            && it.owner().isWithin(Catalogue.zoneOf(slot.owner()))
+                            && Catalogue.isIn(it.owner(), Catalogue.zoneOf(slot.owner()))
                             && it.in(act.before()).equals(value)))) {
           at(slot).add(value);
         }

@@ -4,10 +4,8 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.judge.ForwardOnly;
-import dev.holdfast.chaos.simulation.judge.NeverEmpty;
 import dev.holdfast.chaos.simulation.judge.Promise;
 import dev.holdfast.chaos.simulation.single.Store;
-import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
@@ -24,6 +22,7 @@ import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.source.SourceZone;
+import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.UndrainedName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,17 +52,21 @@ final class Judges {
   private final ClosingJudge closings;
   private final DeadEditJudge deadEdits;
   private final HistoryJudge histories = new HistoryJudge();
-  private final List<Promise> promises =
-      List.of(new ForwardOnly(), NeverEmpty.acrossZones(Catalogue.ALL, this::mayEmpty));
+  private final Resolver resolver;
+  private final ResolverJudge resolvers;
+  private final AtomicJudge atomics;
+  private final AdviceJudge advice;
+  private final AuditJudge audit;
+  private final Promise forwardOnly = new ForwardOnly();
   private final WaitingNames waiting = new WaitingNames();
   private final Map<Long, Act.Submitted> plans = new HashMap<>();
   private final List<Long> enacted = new ArrayList<>();
   private long events;
   private long revisionBefore;
-  private View view = View.EMPTY;
+  private View view;
 
   /// The names from which the leader has made its last refresh.
-  private View viewOfLeader = View.EMPTY;
+  private View viewOfLeader;
 
   /// What the command that is being applied reports, if it is a report of backends.
   private Optional<Reports.Part> part = Optional.empty();
@@ -81,31 +84,32 @@ final class Judges {
     this.undos = new UndoJudge(world, chronicle, edits);
     this.puts = new PutJudge(world, chronicle);
     this.limits =
-        Catalogue.ZONES.stream().map(zone -> new LimitJudge(world, edits, holds, zone)).toList();
+        Catalogue.ZONES.stream()
+            .map(zone -> new LimitJudge(world, chronicle, edits, holds, zone))
+            .toList();
     this.failOvers = new FailOverJudge(world);
     this.causes = new CauseJudge(world);
     this.verdicts = new VerdictJudge(world);
     this.closings = new ClosingJudge(world);
     this.deadEdits = new DeadEditJudge(world);
     this.truth = new TruthJudge(world);
-    this.retirements = new RetirementJudge(world);
+    this.retirements = new RetirementJudge(world, chronicle);
+    this.resolver = new Resolver(() -> store.state().zones());
+    this.resolvers = new ResolverJudge(world, resolver);
+    this.atomics = new AtomicJudge(world, chronicle);
+    this.advice = new AdviceJudge(world);
+    this.audit = new AuditJudge(world, resolver);
+    this.view = View.empty(world.namespace());
+    this.viewOfLeader = view;
   }
 
-  private boolean mayEmpty(Step step, DomainName owner) {
-    return world.exempts(Situation.EMPTIED_BY_RETIREMENT, retires(step, owner))
-        || world.exempts(Situation.EMPTIED_BY_CLOSING, failsClosed(step, owner));
+  AdviceJudge advice() {
+    return advice;
   }
 
-  /// The names for which only the wildcard has answered go with it.
-  private static boolean retires(Step step, DomainName owner) {
-    List<DomainName> retired = Act.retiredBy(step.reply().outcome());
-    return retired.contains(owner)
-        || retired.contains(Catalogue.WILDCARD) && Catalogue.BELOW_WILDCARD.contains(owner);
-  }
-
-  private boolean failsClosed(Step step, DomainName owner) {
-    return step.reply().outcome() instanceof Outcome.Refreshed
-        && ClosingJudge.endsAtClosedName(view, owner);
+  void published(PlanFiles files) {
+    chronicle.published(files);
+    atomics.published(files);
   }
 
   RetirementJudge retirements() {
@@ -130,10 +134,17 @@ final class Judges {
   }
 
   /// Records the files from which a plan is made.
-  void opened(long generation, PlanFiles files, boolean isManual, boolean isOfNewestFiles) {
+  void opened(long generation, PlanFiles files, Act.Author author, boolean isOfNewestFiles) {
     plans.put(
         generation,
-        new Act.Submitted(generation, files, isManual, isOfNewestFiles, world.now(), view));
+        new Act.Submitted(
+            generation,
+            files,
+            author,
+            isOfNewestFiles,
+            world.now(),
+            view,
+            chronicle.inAtomicPlans(view)));
   }
 
   /// Applies a report of backends.
@@ -166,7 +177,10 @@ final class Judges {
     world.follow(command, act.outcome());
     judgeVerdicts(act, plannedBefore);
     retirements.judge(act);
-    promises.forEach(promise -> promise.judge(before, request, step));
+    forwardOnly.judge(before, request, step);
+    resolvers.judge(act);
+    advice.judge(act, before);
+    audit.judge(act, before, request, step);
     undos.judge(act);
     puts.judge(act);
     limits.forEach(judge -> judge.judge(act));
@@ -178,6 +192,7 @@ final class Judges {
     histories.judge(act, before, state);
     holds.follow(act);
     chronicle.follow(act);
+    atomics.judge(act, request.caller());
     if (act.isEnactment() && !act.edited().isEmpty()) {
       enacted.add(command.enactedPlan());
     }
@@ -228,6 +243,7 @@ final class Judges {
     enacted.clear();
     world.restored();
     chronicle.restored();
+    atomics.restored();
     limits.forEach(LimitJudge::restored);
     verdicts.judge(
         store.state().verdicts(),
@@ -356,7 +372,7 @@ final class Judges {
         world.now(),
         drain,
         List.of(new Scope.WholeStore()),
-        ZoneViews.single(() -> store.state().zones()));
+        resolver.views());
   }
 
   /// Judges a state in which no agent has anything left to do.
@@ -367,13 +383,22 @@ final class Judges {
     world.count(Situation.REST);
     verdicts.judgeRest(view);
     closings.judgeRest(view);
+    retirements.countSpared(view);
+    atomics.countWaiting();
     failOvers.judgeKnowledge(view, running);
     failOvers.judgeRest(view, store.abnormal());
     if (!world.exempts(Situation.FILES_UNKNOWN, files.isEmpty())) {
       PlanFiles known = files.orElseThrow();
-      limits.forEach(judge -> judge.judgeRest(view, known, owner -> waitsForPerson(owner, known)));
+      limits.forEach(judge ->
+          judge.judgeRest(
+              view, known, owner -> waitsForPerson(owner, known), chronicle.inAtomicPlans(view)));
       puts.judgeRest(known, store.abnormal());
-      truth.judgeDrift(view, known, drift());
+      Set<DomainName> drift = new TreeSet<>();
+      driftScan()
+          .entries(Optional.empty())
+          .forEachRemaining(entry -> drift.add(entry.key().name()));
+      truth.judgeDrift(view, known, drift);
+      truth.judgeOrphans(retirements.lost(), drift);
     }
   }
 
@@ -413,16 +438,20 @@ final class Judges {
     return ofPlan.equals(ofFiles) || ofPlan.keySet().equals(Set.of(RecordType.TXT));
   }
 
-  private Set<DomainName> drift() {
-    DriftScan survey =
-        new DriftScan(
-            waiting,
-            NameConditions.NONE.next(store.abnormal(), world.now()),
-            store.state(),
-            world.now(),
-            Optional.empty());
-    Set<DomainName> drift = new TreeSet<>();
-    survey.entries(Optional.empty()).forEachRemaining(entry -> drift.add(entry.key().name()));
-    return drift;
+  /// The rows of `holdfast drift`.
+  List<DriftEntry> drift() {
+    DriftScan scan = driftScan();
+    List<DriftEntry> rows = new ArrayList<>();
+    scan.entries(Optional.empty()).forEachRemaining(entry -> rows.add(scan.message(entry)));
+    return rows;
+  }
+
+  private DriftScan driftScan() {
+    return new DriftScan(
+        waiting,
+        NameConditions.NONE.next(store.abnormal(), world.now()),
+        store.state(),
+        world.now(),
+        Optional.empty());
   }
 }

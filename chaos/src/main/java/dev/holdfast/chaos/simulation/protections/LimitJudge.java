@@ -41,6 +41,7 @@ final class LimitJudge {
   private record Replaced(Instant at, SortedMap<RecordType, Stated> wanted) {}
 
   private final World world;
+  private final Chronicle chronicle;
   private final EditJudge edits;
   private final HoldJudge holds;
   private final DomainName zone;
@@ -79,8 +80,9 @@ final class LimitJudge {
   /// Whether a person has replaced a change of the rollout since the last gate.
   private boolean isRepaired;
 
-  LimitJudge(World world, EditJudge edits, HoldJudge holds, DomainName zone) {
+  LimitJudge(World world, Chronicle chronicle, EditJudge edits, HoldJudge holds, DomainName zone) {
     this.world = world;
+    this.chronicle = chronicle;
     this.edits = edits;
     this.holds = holds;
     this.zone = zone;
@@ -99,7 +101,8 @@ final class LimitJudge {
     }
     rollingOut = rollingOut.filter(plan -> !act.deletes(plan.generation()));
     act.outcome().refusals().forEach(refusal -> judgeRefusal(act, refusal));
-    List<DomainName> edited = act.edited().stream().filter(owner -> owner.isWithin(zone)).toList();
+    List<DomainName> edited =
+        act.edited().stream().filter(owner -> Catalogue.isIn(owner, zone)).toList();
     List<DomainName> counted = new ArrayList<>();
     if (edited.contains(Catalogue.WILDCARD)) {
       addedWildcard =
@@ -128,6 +131,8 @@ final class LimitJudge {
             && !world.exempts(Situation.RETIREMENT_UNCOUNTED, act.retired().contains(owner))) {
           world.count(Situation.EDIT_COUNTED);
           counted.add(owner);
+        } else if (act.completesSubtree(owner)) {
+          spent.add(new Spent(world.now(), owner, true));
         }
       }
     }
@@ -174,8 +179,8 @@ final class LimitJudge {
         && !act.isAbort()
         && act.retired().isEmpty()
         && act.editedSlots().stream()
-            .anyMatch(
-                slot -> slot.owner().isWithin(zone) && edits.isRollingOut(slot, act.before()))) {
+            .anyMatch(slot ->
+                Catalogue.isIn(slot.owner(), zone) && edits.isRollingOut(slot, act.before()))) {
       world.count(Situation.ROLL_OUT_REPAIRED);
       passes.clear();
       isRepaired = true;
@@ -205,7 +210,12 @@ final class LimitJudge {
   ///
   /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
   ///   files or without addresses
-  void judgeRest(View view, PlanFiles files, Predicate<DomainName> waitsForPerson) {
+  /// @param inAtomicPlans the names at which an atomic plan waits
+  void judgeRest(
+      View view,
+      PlanFiles files,
+      Predicate<DomainName> waitsForPerson,
+      Set<DomainName> inAtomicPlans) {
     givenBack.removeIf(owner ->
         !files.entries().containsKey(owner) || files.differences(view.at(owner)).isEmpty());
     files
@@ -217,6 +227,8 @@ final class LimitJudge {
                   .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
               && !files.differences(view.at(owner)).isEmpty()
               && !world.exempts(Situation.RETURN_OF_RETIRED, view.at(owner).wanted().isEmpty())
+              && !world.exempts(Situation.RETURN_TO_NOTHING, entry.isEmpty())
+              && !world.exempts(Situation.RETURN_IN_ATOMIC_PLAN, inAtomicPlans.contains(owner))
               && !world.exempts(Situation.RETURN_FROZEN, world.isFrozen(owner))
               && !world.exempts(Situation.RETURN_OVERRULED, isOverruled(owner, files))
               && !world.exempts(Situation.RETURN_GIVEN_BACK, givenBack.contains(owner))
@@ -284,7 +296,12 @@ final class LimitJudge {
     }
     int allowed = share(guards.maxEndpointsChangedPercent().getAsInt());
     Collection<DomainName> whole = act.isEnactment() ? wholeChange(act, counted) : counted;
-    if (whole.size() > allowed) {
+    if (whole.size() > allowed
+        && !world.exempts(
+            Situation.REST_IN_OTHER_PLAN,
+            act.isEnactment()
+                && whole.stream().filter(owner -> !waitsApart(act, owner, allowed)).count()
+                    <= allowed)) {
       throw Property.CONTAINMENT.broken(
           "a part of a change goes live that is larger than the guard allows", whole, allowed);
     }
@@ -315,8 +332,32 @@ final class LimitJudge {
     return whole;
   }
 
+  /// Whether a name that the enacted plan lacks belongs to an earlier change: to an atomic plan, or
+  /// to a plan from other files that is small enough by itself.
+  private boolean waitsApart(Act act, DomainName owner, int allowed) {
+    Act.Submitted plan = act.plan().orElseThrow();
+    if (chronicle.plans().get(plan.generation()).names().contains(owner)) {
+      return false;
+    }
+    return plan.inAtomicPlans().contains(owner)
+        || chronicle.plans().headMap(plan.generation()).reversed().values().stream()
+            .filter(it -> it.names().contains(owner))
+            .findFirst()
+            .filter(it ->
+                !it.plan().isSameChangeAs(plan)
+                    && it.names().stream()
+                            .filter(name ->
+                                changedByPlan
+                                        .getOrDefault(it.plan().generation(), Set.of())
+                                        .contains(name)
+                                    || isOutstanding(it.plan(), plan.atOpening(), name))
+                            .count()
+                        <= allowed)
+            .isPresent();
+  }
+
   private boolean isOutstanding(Act.Submitted plan, View view, DomainName owner) {
-    if (!owner.isWithin(zone) || !plan.atOpening().serves(owner)) {
+    if (!Catalogue.isIn(owner, zone) || !plan.atOpening().serves(owner)) {
       return false;
     }
     List<RecordType> atOpening = plan.files().differences(plan.atOpening().at(owner));
@@ -333,14 +374,16 @@ final class LimitJudge {
   }
 
   /// Failovers and undone edits take nothing from the budget. The guard refuses no undo, and no
-  /// slice of a plan as a whole, because the slice can have names of other zones.
+  /// slice of a plan as a whole, because the slice can have names of other zones. An atomic plan
+  /// has no slices.
   private void judgeRefusal(Act act, Refusal refusal) {
     if (refusal.rule().equals(MaxEndpointsChanged.RULE)
-        && (act.isUndo() || act.isEnactment() && act.outcome() instanceof Outcome.Refused)) {
+        && (act.isUndo()
+            || act.isEnactment() && !act.isAtomic() && act.outcome() instanceof Outcome.Refused)) {
       throw Property.PROGRESS.broken("the zone guard refuses an undo or a whole slice", refusal);
     }
     if (refusal instanceof Refusal.GuardBroken broken
-        && broken.name().isWithin(zone)
+        && Catalogue.isIn(broken.name(), zone)
         && broken.violation() instanceof Guard.Violation.OverBudget over) {
       world.count(Situation.BUDGET_REFUSED);
       List<Spent> lately = spentWithin(over.window().plus(ROUNDING)).toList();
@@ -361,14 +404,23 @@ final class LimitJudge {
         && act.outcome().refusals().stream()
             .anyMatch(it ->
                 it.rule().equals(RollOutPolicy.RULE)
-                    && it.endpoint().orElseThrow().isWithin(zone))) {
+                    && Catalogue.isIn(it.endpoint().orElseThrow(), zone))) {
       throw Property.CONTAINMENT.broken(
           "the apex changes while other names wait for a stage", act.outcome());
     }
     counted.forEach(_ -> sinceGate.add(files));
+    long ofSubtree =
+        counted.stream()
+            .filter(owner ->
+                WideCatalogue.SUBTREE.contains(owner) && act.before().at(owner).wanted().isEmpty())
+            .count();
     List<Integer> percents = world.stages(zone);
     int stage = passes.getOrDefault(files, 0);
-    if (stage < percents.size() - 1 && sinceGate.size() > share(percents.get(stage))) {
+    if (stage < percents.size() - 1
+        && sinceGate.size() > share(percents.get(stage))
+        && !world.exempts(
+            Situation.SUBTREE_BEYOND_STAGE,
+            ofSubtree > 1 && sinceGate.size() - (ofSubtree - 1) <= share(percents.get(stage)))) {
       throw Property.CONTAINMENT.broken(
           "more names have changed than the stage allows",
           sinceGate.size(),
@@ -381,7 +433,7 @@ final class LimitJudge {
       rollingOut
           .filter(plan -> plan.isOfNewestFiles() && !plan.isManual())
           .ifPresent(plan -> {
-            for (DomainName owner : plan.files().entries().keySet()) {
+            for (DomainName owner : namesOf(plan)) {
               View.Name name = act.after().at(owner);
               if (isOutstanding(plan, act.after(), owner) && name.fence() < plan.generation()) {
                 throw Property.CONTAINMENT.broken(
@@ -390,6 +442,14 @@ final class LimitJudge {
             }
           });
     }
+  }
+
+  /// The names of all plans from the same files. Those of other plans are no part of the rollout.
+  private List<DomainName> namesOf(Act.Submitted plan) {
+    return chronicle.plans().values().stream()
+        .filter(it -> it.plan().isSameChangeAs(plan))
+        .flatMap(it -> it.names().stream())
+        .toList();
   }
 
   private void follow(Outcome.RollOutMoved moved) {

@@ -17,6 +17,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.v1.DriftEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -44,6 +47,7 @@ final class Operator {
   private final Judges judges;
   private final Fleet agents;
   private final Commands commands;
+  private final PrintedCommands printed;
   private final SeededRandom random;
   private final EventLog eventLog;
   private final List<PlanFiles> versions = new ArrayList<>();
@@ -64,9 +68,11 @@ final class Operator {
     this.judges = judges;
     this.agents = agents;
     this.commands = new Commands(world, store, judges, random);
+    this.printed = new PrintedCommands(world, store, judges, commands);
     this.random = random;
     this.eventLog = eventLog;
-    this.favourites = Stream.generate(() -> random.pick(Catalogue.EDITABLE)).limit(4).toList();
+    this.favourites =
+        Stream.generate(() -> random.pick(world.namespace().editable())).limit(4).toList();
     List<Runnable> frequent = List.of(this::editFiles, this::changeHealth, this::moveRollOut);
     List<Runnable> others =
         List.of(
@@ -93,9 +99,12 @@ final class Operator {
   }
 
   void createZones() {
-    Catalogue.ZONES.forEach(zone -> commands.send(SimulatedNames.creation(zone)));
-    PlanFiles first = new PlanFiles(new TreeMap<>());
-    Catalogue.FIRST.forEach(owner -> first.entries().put(owner, Catalogue.entry(owner, random)));
+    world.namespace().zones().forEach(zone -> commands.send(SimulatedNames.creation(zone)));
+    PlanFiles first = PlanFiles.empty(world.namespace());
+    world
+        .namespace()
+        .first()
+        .forEach(owner -> first.entries().put(owner, Catalogue.entry(owner, random)));
     publish(first);
   }
 
@@ -207,6 +216,44 @@ final class Operator {
     Catalogue.ZONES.stream().filter(_ -> random.happens(0.7)).forEach(commands::setStages);
   }
 
+  /// From here on, most actions are those of the [Hostmaster].
+  void concentrateOnResolvers() {
+    List<Runnable> others = List.copyOf(actions);
+    actions.clear();
+    actions.addAll(new Hostmaster(world, this, agents, commands, printed, random).actions());
+    actions.addAll(
+        Collections.nCopies(random.pick(List.of(3, 6, 12)), () -> random.pick(others).run()));
+    if (random.happens(0.7)) {
+      allowRetiringInWideZones();
+    }
+  }
+
+  private void allowRetiringInWideZones() {
+    Stream.of(Catalogue.SHOP, WideCatalogue.REVERSE)
+        .forEach(zone -> commands.allowRetiring(zone, 2 * WideCatalogue.MACHINES.size()));
+  }
+
+  /// Takes the parent's record below the private zone and the address of a machine from the files.
+  ///
+  /// @return the names that the store has to retire for that
+  List<DomainName> retireParentRecordAndPointer() {
+    allowRetiringInWideZones();
+    Set<DomainName> leaving = new TreeSet<>(files().entries().keySet());
+    commit(files -> {
+      files.entries().remove(WideCatalogue.PUBLIC_VPN);
+      Hostmaster.move(files, WideCatalogue.MACHINES.getLast());
+    });
+    leaving.removeAll(files().entries().keySet());
+    return List.copyOf(leaving);
+  }
+
+  /// Runs all commands that the drift prints; returns whether there were any.
+  boolean followAllAdvice() {
+    List<List<DriftEntry>> steps = printed.steps();
+    steps.forEach(printed::run);
+    return !steps.isEmpty();
+  }
+
   /// Gives several names the same addresses, the same text, or both.
   private void commitAlike(List<DomainName> owners) {
     PlanFiles next = files().copy();
@@ -253,7 +300,7 @@ final class Operator {
 
   /// A faulty plan leaves the names that may fail closed with only a text.
   private void submitWithoutAddresses() {
-    PlanFiles faulty = new PlanFiles(new TreeMap<>());
+    PlanFiles faulty = PlanFiles.empty(world.namespace());
     for (View.Name name : judges.view().names().values()) {
       if (name.wanted().get(RecordType.A) instanceof Stated.Pooled record
           && record.policy() == Stated.Policy.FAIL_CLOSED
@@ -343,15 +390,23 @@ final class Operator {
   }
 
   private DomainName someName() {
-    return random.pick(random.happens(0.7) ? favourites : Catalogue.EDITABLE);
+    return random.pick(random.happens(0.7) ? favourites : world.namespace().editable());
   }
 
   private DomainName someZone() {
     return random.happens(0.75) ? Catalogue.SHOP : Catalogue.BRAND;
   }
 
-  private void publish(PlanFiles files) {
-    for (DomainName owner : Catalogue.ALL) {
+  /// Publishes an edited copy of the newest files.
+  void commit(Consumer<PlanFiles> edit) {
+    PlanFiles next = files().copy();
+    edit.accept(next);
+    publish(next);
+  }
+
+  void publish(PlanFiles files) {
+    files.expectPointers();
+    for (DomainName owner : world.namespace().names()) {
       if (!versions.isEmpty()
           && !Objects.equals(files.entries().get(owner), files().entries().get(owner))) {
         eventLog.log(
@@ -400,7 +455,7 @@ final class Operator {
   }
 
   private void revertFiles() {
-    publish(new PlanFiles(recent(versions.subList(0, Math.max(1, versions.size() - 1))).entries()));
+    publish(recent(versions.subList(0, Math.max(1, versions.size() - 1))).copy());
   }
 
   private <T> T recent(List<T> all) {
@@ -584,9 +639,9 @@ final class Operator {
         .forEach(plan -> commands.send(new Command.AbandonPlan(plan.generation())));
     commands.unfreezeNames();
     if (givesBack) {
-      commands.send(new Command.GiveBack(Catalogue.ALL));
+      commands.send(new Command.GiveBack(world.namespace().names()));
     }
-    commands.grant(GUARDS_OF_NAMES, Catalogue.ALL, 1000);
+    commands.grant(GUARDS_OF_NAMES, world.namespace().names(), 1000);
     allowOneLargeChange();
   }
 

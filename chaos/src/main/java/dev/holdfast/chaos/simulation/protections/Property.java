@@ -15,12 +15,18 @@ enum Property {
   UNDO,
   RETIREMENT,
   TRUTH,
+  SECRECY,
+  ADVICE,
+  ATOMICITY,
+  AUDIT,
+  NEVER_EMPTY,
   PROGRESS;
 
   /// @param details the values that show the breach
   BreachException broken(String what, Object... details) {
     return new BreachException(
-        name().toLowerCase(Locale.ROOT).replace('_', '-'),
+        // The simulation with Raft has the same name for that promise.
+        name().toLowerCase(Locale.ROOT).replace('_', this == NEVER_EMPTY ? ' ' : '-'),
         Stream.of(details).map(String::valueOf).collect(Collectors.joining("; ", what + ": ", "")));
   }
 }

@@ -11,6 +11,9 @@ public final class Protections implements Scenario<Situation> {
   /// The multiples of this number are the seeds whose runs concentrate on undo.
   public static final int UNDO_EVERY = 10;
 
+  /// The other multiples of this number are the seeds whose runs concentrate on resolvers.
+  public static final int RESOLVERS_EVERY = 4;
+
   private Protections() {}
 
   /// See [ScenarioReport#run].

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,6 +43,7 @@ final class RetirementJudge {
   private record Report(Instant at, Directory directory) {}
 
   private final World world;
+  private final Chronicle chronicle;
   private final Map<DomainName, Permission> permissions = new HashMap<>();
   private final List<Deletion> deletions = new ArrayList<>();
   private final Map<String, Report> reports = new TreeMap<>();
@@ -62,8 +64,9 @@ final class RetirementJudge {
   /// answered for that name.
   private final Map<DomainName, Instant> createdBelowWildcard = new HashMap<>();
 
-  RetirementJudge(World world) {
+  RetirementJudge(World world, Chronicle chronicle) {
     this.world = world;
+    this.chronicle = chronicle;
   }
 
   private boolean isSilent(Report report) {
@@ -77,7 +80,10 @@ final class RetirementJudge {
 
   /// The store has made these files the head of a zone.
   void accepted(DomainName zone, PlanFiles files, View view) {
-    for (DomainName owner : Catalogue.ALL.stream().filter(it -> it.isBelow(zone)).toList()) {
+    for (DomainName owner :
+        view.names().keySet().stream()
+            .filter(it -> !it.equals(zone) && Catalogue.isIn(it, zone))
+            .toList()) {
       if (files.entries().containsKey(owner)) {
         inFiles.add(owner);
         lost.remove(owner);
@@ -92,6 +98,11 @@ final class RetirementJudge {
         }
       }
     }
+  }
+
+  /// The live names that have left the files, and that nobody has edited since.
+  Set<DomainName> lost() {
+    return lost;
   }
 
   void judge(Act act) {
@@ -109,6 +120,7 @@ final class RetirementJudge {
             act.edited());
       }
       for (DomainName owner : act.retired()) {
+        judgeReferences(owner, act);
         if (act.isRevert(owner)) {
           judgeRevert(owner, act.after());
           continue;
@@ -201,7 +213,7 @@ final class RetirementJudge {
     judgeReports(owner);
     Predicate<Set<DomainName>> areMany =
         names -> {
-          long count = names.stream().filter(it -> it.isWithin(zone)).count();
+          long count = names.stream().filter(it -> Catalogue.isIn(it, zone)).count();
           return count > terms.budget() || 2 * count >= before.size(zone);
         };
     if (areMany.test(left) && !world.exempts(Situation.LOSS_UNCOUNTED, !areMany.test(lost))) {
@@ -219,15 +231,54 @@ final class RetirementJudge {
     });
   }
 
+  /// No live record loses its target, and no live address the PTR record that was derived from it.
+  private void judgeReferences(DomainName owner, Act act) {
+    for (View.Name name : act.after().names().values()) {
+      for (DomainName target : name.targets()) {
+        if (act.before().source(target).owner().equals(owner)) {
+          throw Property.RETIREMENT.broken(
+              "the store deletes the target of a live record", owner, name);
+        }
+      }
+    }
+    for (String host : act.before().at(owner).answer(RecordType.PTR)) {
+      View.Name machine = act.after().at(DomainName.of(host));
+      if (machine.addresses().stream()
+              .map(WideCatalogue::pointerOf)
+              .anyMatch(Optional.of(owner)::equals)
+          && !world.exempts(
+              Situation.POINTER_OF_MANUAL_ADDRESS,
+              chronicle
+                  .edits(new Slot(machine.owner(), RecordType.A))
+                  .getFirst()
+                  .isManualChange())) {
+        throw Property.RETIREMENT.broken("a live address loses its PTR record", owner, machine);
+      }
+      world.count(Situation.POINTER_RETIRED);
+    }
+  }
+
+  /// Counts the names that have left the files, and that [#judgeReferences] demands to stay.
+  void countSpared(View view) {
+    for (View.Name name : view.names().values()) {
+      name.targets().stream()
+          .filter(left::contains)
+          .forEach(_ -> world.count(Situation.TARGET_SPARED));
+      name.addresses().stream()
+          .flatMap(it -> WideCatalogue.pointerOf(it).stream())
+          .filter(left::contains)
+          .forEach(_ -> world.count(Situation.POINTER_SPARED));
+    }
+  }
+
   private static void judgeUse(DomainName zone, DomainName owner, View after) {
     String target = owner.toString();
     if (owner.equals(zone) || after.at(zone).answer(RecordType.NS).contains(target)) {
       throw Property.RETIREMENT.broken("the apex or a name server of a zone is retired", owner);
     }
     for (View.Name name : after.names().values()) {
-      if (name.answer(RecordType.CNAME).contains(target)
-          || name.wanted().values().stream()
-              .anyMatch(it -> it instanceof Stated.Alias alias && alias.target().equals(target))) {
+      if (name.wanted().values().stream()
+          .anyMatch(it -> it instanceof Stated.Alias alias && alias.target().equals(target))) {
         throw Property.RETIREMENT.broken("the target of a live alias is retired", owner, name);
       }
     }

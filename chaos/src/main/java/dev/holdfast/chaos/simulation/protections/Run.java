@@ -17,6 +17,7 @@ final class Run implements Scenario.Play<Situation> {
   private static final int MAX_ACTIONS = 14;
   private static final int MAX_ACTIONS_WITH_RETIREMENT = 50;
   private static final int MAX_GATES = 20;
+  private static final int MAX_READINGS_OF_DRIFT = 10;
   private static final double LATE_WRITES = 0.1;
 
   private final SeededRandom random;
@@ -38,16 +39,22 @@ final class Run implements Scenario.Play<Situation> {
   /// In a random mix, a rollback seldom meets a plan that has reached only some of its names.
   private final boolean undoes;
 
+  /// Only these runs have the names of the [WideCatalogue].
+  private final boolean isWide;
+
   private boolean isDisturbed;
+  private int readingsOfDrift;
 
   /// @param isLogged whether to keep a log of events
   Run(long seed, boolean isLogged) {
     this.random = new SeededRandom(seed);
     this.undoes = seed % Protections.UNDO_EVERY == 0;
-    this.hasOneEdit = !undoes && seed % 7 == 0;
-    this.retiresNames = !undoes && !hasOneEdit && seed % 3 == 0;
-    this.disturbsPlanners = !undoes && !hasOneEdit && seed % 3 == 2;
-    this.world = new World(seed, isLogged);
+    this.isWide = !undoes && seed % Protections.RESOLVERS_EVERY == 0;
+    boolean isOther = !undoes && !isWide;
+    this.hasOneEdit = isOther && seed % 7 == 0;
+    this.retiresNames = isOther && !hasOneEdit && seed % 3 == 0;
+    this.disturbsPlanners = isOther && !hasOneEdit && seed % 3 == 2;
+    this.world = new World(isWide ? Namespace.WIDE : Namespace.NARROW, seed, isLogged);
     this.store = world.newStore(State.EMPTY);
     this.judges = Judges.of(world, store);
     SeededRandom ofAgents = random.fork("agents");
@@ -73,7 +80,7 @@ final class Run implements Scenario.Play<Situation> {
 
   @Override
   public void play() {
-    if (disturbsPlanners) {
+    if (disturbsPlanners || isWide) {
       agents.numberFiles();
     }
     operator.createZones();
@@ -83,7 +90,7 @@ final class Run implements Scenario.Play<Situation> {
     agents.rest();
     judges.enacted().clear();
     // The guards on removals keep names from failing closed, and the budget leaves little to undo.
-    if (!(disturbsPlanners || undoes) || random.happens(undoes ? 0.3 : 0.5)) {
+    if (!(disturbsPlanners || undoes || isWide) || random.happens(undoes ? 0.3 : 0.5)) {
       operator.protectZones();
     }
     if (hasOneEdit) {
@@ -94,6 +101,8 @@ final class Run implements Scenario.Play<Situation> {
       operator.concentrateOnPlanners();
     } else if (undoes) {
       operator.concentrateOnUndo();
+    } else if (isWide) {
+      operator.concentrateOnResolvers();
     }
     int mostActions =
         retiresNames
@@ -115,6 +124,12 @@ final class Run implements Scenario.Play<Situation> {
       judgeProgress();
       judgeRetirementOfPair();
       judgeRevert();
+    } else if (isWide) {
+      operator.restoreNames();
+      judgeProgress();
+      if (random.happens(0.5)) {
+        judgeRetirementInWideZones();
+      }
     } else {
       judgeProgress();
     }
@@ -123,17 +138,28 @@ final class Run implements Scenario.Play<Situation> {
   private void judgeRetirementOfPair() {
     operator.retirePair();
     agents.round();
+    judgeRetirement(Catalogue.PAIR);
+    world.count(Situation.PAIR_RETIRED);
+  }
+
+  private void judgeRetirementInWideZones() {
+    List<DomainName> leaving = operator.retireParentRecordAndPointer();
+    deliverNewestFiles(true);
+    judgeRetirement(leaving);
+    world.count(Situation.PARENT_RECORD_RETIRED);
+  }
+
+  private void judgeRetirement(List<DomainName> owners) {
     // The second window is for the budget, which the store adds up in steps.
     world.pass(Commands.RETIREMENT_WINDOW.multipliedBy(2));
     agents.rest();
     world.pass(Commands.RETIREMENT_DELAY);
     agents.rest();
-    for (DomainName owner : Catalogue.PAIR) {
+    for (DomainName owner : owners) {
       if (!judges.view().at(owner).wanted().isEmpty()) {
         throw Property.PROGRESS.broken("a name that has left the files is not retired", owner);
       }
     }
-    world.count(Situation.PAIR_RETIRED);
   }
 
   /// A random mix seldom adds a name below the wildcard and removes it within the hour. Some runs
@@ -199,12 +225,25 @@ final class Run implements Scenario.Play<Situation> {
       if (gates > MAX_GATES) {
         throw Property.PROGRESS.broken("a rollout does not end", gates + " gates");
       }
+      // A stage does not end while a guard refuses the names that it has room for.
+      if (isWide) {
+        operator.followAllAdvice();
+      }
       agents.round();
     }
     agents.rest();
-    if (operator.repairClosedRecords()) {
+    // Only printed commands lift never-empty and keep-variants.
+    if (operator.repairClosedRecords() || isWide && followsAdvice()) {
       deliverNewestFiles(givesBack);
     }
+  }
+
+  private boolean followsAdvice() {
+    if (++readingsOfDrift > MAX_READINGS_OF_DRIFT) {
+      throw Property.ADVICE.broken(
+          "the printed commands do not let the files through", judges.drift());
+    }
+    return operator.followAllAdvice();
   }
 
   private void judgeProgress() {

@@ -44,6 +44,23 @@ public enum Situation implements Counted {
   PLAN_PREVIEWED("previews of plans"),
   DRAIN_PREVIEWED("previews of drains"),
   DRIFT_LISTED("names listed as drift"),
+  ORPHAN_LISTED("names that had left the files, and were listed as drift"),
+  RESOLVED("names that the DNS lookup resolved for an insider or an outsider"),
+  INTERNAL_POOL_WITHHELD("answers for outsiders whose pools were dead beside an internal one"),
+  ALIAS_SPLIT("public answers of an ALIAS that has internal addresses too"),
+  TARGET_SPARED("targets of live records that stayed although they had left the files"),
+  POINTER_SPARED("PTR records of live addresses that stayed although they had left the files"),
+  POINTER_RETIRED("derived PTR records retired"),
+  PARENT_ORPHAN_LISTED("parent records below the private zone that were listed as drift"),
+  PARENT_RECORD_DRAINED("parent records below the private zone that a drain listed"),
+  PARENT_RECORD_RETIRED("runs that ended with the retirement of a parent record and a PTR record"),
+  PRINTED_COMMAND_RUN("commands that an operator copied from the drift"),
+  LIFTED_AS_SHOWN("refusals that the command printed with them lifted"),
+  ATOMIC_PLAN_APPLIED("atomic plans that went live"),
+  ATOMIC_EDIT_WAITED("edits that waited in an atomic plan at rest"),
+  COMMIT_BESIDE_ATOMIC_PLAN("commits at other names while an atomic plan waited"),
+  AUDITED("changes of answers that the audit log showed"),
+  SOA_AUDITED("changes of an SOA that the audit log showed"),
   ARRIVED("runs in which the newest files arrived everywhere"),
 
   // The exemptions.
@@ -115,7 +132,7 @@ public enum Situation implements Counted {
       "moves on a stale health state to a value whose drain has ended",
       "The store trusts a value that only a drain has kept out."),
   UNCHECKED_PLAN_OF_PERSON(
-      "plans of people that went live before their new checks had results",
+      "plans of people and jobs that went live before their new checks had results",
       "The zone may have no planner, and the plan removes no value that is known to work."),
   UNCHECKED_UNDO(
       "undos that restored unchecked values", "An undo must work while no planner runs."),
@@ -155,6 +172,12 @@ public enum Situation implements Counted {
   REST_REPLACED(
       "outstanding names that the guard did not count",
       "An operator has replaced or rolled back their record sets."),
+  REST_IN_OTHER_PLAN(
+      "edits that passed the guard without other outstanding names",
+      "Those wait in an atomic plan, or in an earlier plan that the guard would let pass."),
+  SUBTREE_BEYOND_STAGE(
+      "stages that a new subtree made larger than their share",
+      "The first name of a subtree hides the wildcard from the others."),
   REMOVAL_OVERRIDDEN(
       "failovers beyond the guards on removals under an override",
       "An operator has lifted those guards."),
@@ -172,6 +195,15 @@ public enum Situation implements Counted {
   EMPTIED_BY_CLOSING(
       "names that lost their last address by failing closed",
       "The name, its wildcard or the target of its CNAME has the permission for that."),
+  EMPTIED_BY_OVERRIDE(
+      "names that lost their last address under an override",
+      "An operator has lifted never-empty at that name."),
+  WILDCARD_HIDDEN(
+      "names that lost the address of their wildcard to a new name",
+      "The name was in another plan or slice than the new one, or in none."),
+  PRIVATE_FOR_PRIVATE(
+      "private addresses of the office's rule that outsiders got",
+      "The files give these outsiders private addresses of that family too."),
   ALIAS_WITHOUT_TARGET(
       "ALIAS records that kept addresses which their target lacks",
       "The target has no address at all, and no name may become empty."),
@@ -195,6 +227,12 @@ public enum Situation implements Counted {
   RETURN_TO_DEAD(
       "returns of the files that wait for dead backends",
       "The rule dead-answer applies to every plan."),
+  RETURN_TO_NOTHING(
+      "returns of the files to an empty entry that wait",
+      "The rule never-empty applies to every plan."),
+  RETURN_IN_ATOMIC_PLAN(
+      "returns of the files that wait in an atomic plan",
+      "The whole plan waits while one of its names is held."),
   RETURN_OF_RETIRED(
       "returns of the files that wait at a retired name",
       "The name comes back as a new one, so guards apply."),
@@ -210,6 +248,9 @@ public enum Situation implements Counted {
   LOSS_UNCOUNTED(
       "retirements although the files have lost many names",
       "A name that a person has written need not count as lost."),
+  POINTER_OF_MANUAL_ADDRESS(
+      "PTR records that were retired although a person had put their address back",
+      "PTR records are derived from the files, and the edit of the files has gone live."),
   UNDO_FROZEN(
       "changes that an undo left at or beside a frozen name",
       "An operator's own freeze stops every change, and a rollback is atomic."),

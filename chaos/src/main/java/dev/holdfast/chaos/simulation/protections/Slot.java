@@ -4,6 +4,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Identifies one record set by its name and type. An empty value stands for the absence of that
 /// record set.
@@ -13,7 +14,12 @@ record Slot(DomainName owner, RecordType type) {
 
   /// The record sets that plan files can state at a name.
   static List<Slot> at(DomainName owner) {
-    return TYPES.stream().map(type -> new Slot(owner, type)).toList();
+    Stream<RecordType> own =
+        owner.isBelow(WideCatalogue.REVERSE)
+            ? Stream.of(RecordType.PTR)
+            : Stream.ofNullable(WideCatalogue.REFERRERS.get(owner))
+                .filter(type -> !TYPES.contains(type));
+    return Stream.concat(TYPES.stream(), own).map(type -> new Slot(owner, type)).toList();
   }
 
   Optional<Stated> in(View view) {

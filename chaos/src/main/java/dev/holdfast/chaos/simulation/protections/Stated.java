@@ -63,6 +63,14 @@ sealed interface Stated {
       return members;
     }
 
+    boolean hasInternalRule() {
+      return office.stream().anyMatch(WideCatalogue::isInternal);
+    }
+
+    Pooled withoutOffice() {
+      return new Pooled(ttl, chain, List.of(), own, policy, path, rise, weights);
+    }
+
     Pooled withTtl(int other) {
       return new Pooled(other, chain, office, own, policy, path, rise, weights);
     }

@@ -60,6 +60,9 @@ final class TruthJudge {
       View.Name name = after.at(was.owner());
       UndrainedName shown = listed.get(was.owner().toString());
       remaining += hasAddress(name, drain) ? 1 : 0;
+      if (was.owner().isOuterSide() && shown != null) {
+        world.count(Situation.PARENT_RECORD_DRAINED);
+      }
       if (shown == null ? hasAddress(was, drain) : !isAsShown(name, shown, drain)) {
         throw Property.TRUTH.broken("a drain does not do what its preview shows", was, name, shown);
       }
@@ -111,6 +114,16 @@ final class TruthJudge {
       if (differs) {
         world.count(Situation.DRIFT_LISTED);
       }
+    }
+  }
+
+  /// @param orphans the live names that have left the files
+  void judgeOrphans(Set<DomainName> orphans, Set<DomainName> drift) {
+    for (DomainName owner : orphans) {
+      if (!drift.contains(owner)) {
+        throw Property.TRUTH.broken("the drift lacks a name that has left the files", owner);
+      }
+      world.count(owner.isOuterSide() ? Situation.PARENT_ORPHAN_LISTED : Situation.ORPHAN_LISTED);
     }
   }
 }

@@ -93,7 +93,7 @@ final class UndoJudge {
         plan.slots().stream()
             .filter(it ->
                 it.type().equals(slot.type())
-                    && it.owner().isWithin(Catalogue.zoneOf(slot.owner()))
+                    && Catalogue.isIn(it.owner(), Catalogue.zoneOf(slot.owner()))
                     && (isRepeat || it.in(plan.plan().files()).equals(value)))
             .forEach(it -> noteUnreached(act, plan, it));
       }

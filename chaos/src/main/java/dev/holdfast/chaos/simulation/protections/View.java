@@ -31,8 +31,6 @@ import java.util.stream.Stream;
 /// it, and [FailOverJudge] checks the first against the second.
 record View(Map<DomainName, Name> names) {
 
-  static final View EMPTY = new View(Map.of()).next(Zones.NONE);
-
   /// The TXT value of a name that has failed closed and has no other record.
   static final String PLACEHOLDER = "\"holdfast: no healthy backend\"";
 
@@ -89,6 +87,18 @@ record View(Map<DomainName, Name> names) {
                       .allMatch(value -> weight(value, client) == other.weight(value, client)));
     }
 
+    /// The names of the run to which its live MX, SRV, HTTPS, NS and CNAME records point.
+    List<DomainName> targets() {
+      return Stream.of(
+              RecordType.MX, RecordType.SRV, RecordType.HTTPS, RecordType.NS, RecordType.CNAME)
+          .filter(answers::containsKey)
+          .flatMap(type -> answer(type).stream())
+          .map(value -> value.substring(value.lastIndexOf(' ') + 1))
+          .filter(target -> !target.endsWith(".invalid."))
+          .map(DomainName::of)
+          .toList();
+    }
+
     /// The checks of its pools, and the lookups of its ALIAS.
     List<Probe> probes() {
       List<Probe> probes = new ArrayList<>();
@@ -115,18 +125,22 @@ record View(Map<DomainName, Name> names) {
     }
   }
 
+  /// The view of a store without zones.
+  static View empty(Namespace namespace) {
+    Map<DomainName, Name> names = new LinkedHashMap<>();
+    namespace.names().forEach(owner -> names.put(owner, read(owner, Optional.empty())));
+    return new View(names);
+  }
+
   /// The view of later zones. Names that nothing has written are the same objects as in this one.
   View next(Zones zones) {
     Map<DomainName, Name> next = new LinkedHashMap<>();
-    for (DomainName owner : Catalogue.ALL) {
+    for (Name known : names.values()) {
+      DomainName owner = known.owner;
       Optional<Endpoint> endpoint =
-          zones.find(Catalogue.zoneOf(owner)).flatMap(zone -> zone.endpoint(owner));
-      Name known = names.get(owner);
+          zones.find(Catalogue.zoneOf(owner)).flatMap(zone -> zone.endpoint(owner.plain()));
       next.put(
-          owner,
-          known != null && known.live.equals(endpoint.map(Endpoint::live))
-              ? known
-              : read(owner, endpoint));
+          owner, known.live.equals(endpoint.map(Endpoint::live)) ? known : read(owner, endpoint));
     }
     return new View(next);
   }
@@ -217,10 +231,11 @@ record View(Map<DomainName, Name> names) {
 
   /// The name whose records answer for `owner`: itself, or the wildcard.
   Name source(DomainName owner) {
-    return at(
-        at(owner).answers.isEmpty() && Catalogue.BELOW_WILDCARD.contains(owner)
-            ? Catalogue.WILDCARD
-            : owner);
+    boolean exists =
+        WideCatalogue.SUBTREE.contains(owner)
+            ? WideCatalogue.SUBTREE.stream().anyMatch(it -> !at(it).answers.isEmpty())
+            : !at(owner).answers.isEmpty();
+    return at(!exists && Catalogue.isBelowWildcard(owner) ? Catalogue.WILDCARD : owner);
   }
 
   /// Whether there is a desired state for the clients of this name, at the name or at the wildcard.
@@ -230,7 +245,7 @@ record View(Map<DomainName, Name> names) {
 
   boolean uses(DomainName zone, Probe probe) {
     return names.values().stream()
-        .anyMatch(name -> name.owner.isWithin(zone) && name.probes().contains(probe));
+        .anyMatch(name -> Catalogue.isIn(name.owner, zone) && name.probes().contains(probe));
   }
 
   /// Whether only a planner's lookup can find the addresses of an ALIAS's target.
@@ -243,7 +258,7 @@ record View(Map<DomainName, Name> names) {
   int size(DomainName zone) {
     return (int)
         names.values().stream()
-            .filter(name -> name.owner.isWithin(zone) && !name.answers.isEmpty())
+            .filter(name -> Catalogue.isIn(name.owner, zone) && !name.answers.isEmpty())
             .count();
   }
 }

@@ -43,6 +43,7 @@ final class World extends RunContext<Situation> {
 
   private static final int FOLLOWERS_EVERY = 11;
 
+  private final Namespace namespace;
   private final SortedSet<String> dead = new TreeSet<>();
   private final Map<String, Set<String>> unreachable = new HashMap<>();
   private final Reports reports;
@@ -57,7 +58,7 @@ final class World extends RunContext<Situation> {
   private int cdnSite = 3;
   private boolean hasAccessControl;
 
-  World(long seed, boolean isLogged) {
+  World(Namespace namespace, long seed, boolean isLogged) {
     super(
         new RunContext.Sampling<>(
             Situation.SNAPSHOT_COPY, Situation.FOLLOWERS_COMPARED, FOLLOWERS_EVERY),
@@ -65,6 +66,11 @@ final class World extends RunContext<Situation> {
         isLogged);
     this.reports = new Reports(timeline());
     this.ballots = new Ballots(reports);
+    this.namespace = namespace;
+  }
+
+  Namespace namespace() {
+    return namespace;
   }
 
   /// The addresses and names whose servers are down. The caller may change the set.
@@ -254,7 +260,7 @@ final class World extends RunContext<Situation> {
   /// The operator drains only networks of whole bytes, in one zone or in the whole store.
   boolean covers(Command.Drain drain, DomainName owner, String address) {
     if (drain.scopes().getFirst() instanceof Scope.OneZone(DomainName zone)
-        && !owner.isWithin(zone)) {
+        && !Catalogue.isIn(owner, zone)) {
       return false;
     }
     Rdata bytes = Catalogue.bytes(address);

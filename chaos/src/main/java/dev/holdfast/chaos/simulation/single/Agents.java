@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.single;
 import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
+import dev.holdfast.agents.enactor.SealedPlans;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
@@ -63,7 +64,12 @@ public final class Agents {
 
   /// An enactor that runs one pass in each step, and remembers the newest plan of its last pass.
   public static Work enactor(StoreCalls calls, EnactorOptions options) {
-    EnactorPass pass = new EnactorPass(sealedPlans(calls), options, _ -> {});
+    return enactor(sealedPlans(calls), options);
+  }
+
+  /// The same on another view of the store, such as an [EnactorView].
+  public static Work enactor(SealedPlans plans, EnactorOptions options) {
+    EnactorPass pass = new EnactorPass(plans, options, _ -> {});
     long[] newest = {0};
     return () -> newest[0] = pass.run(newest[0]);
   }

@@ -66,6 +66,7 @@ public class RareExemptionsTest {
           entry(Situation.LOSS_UNCOUNTED, RareExemptionsTest::lossUncounted),
           entry(Situation.ROLLBACK_WOULD_EMPTY, RareExemptionsTest::rollbackWouldEmpty),
           entry(Situation.WAITS_FOR_CLOSED_TARGET, RareExemptionsTest::waitsForClosedTarget),
+          entry(Situation.POINTER_OF_MANUAL_ADDRESS, RareExemptionsTest::pointerOfManualAddress),
           entry(Situation.UNDO_FROZEN, RareExemptionsTest::undoFrozen),
           entry(Situation.UNDO_KEEPS_ADDRESS, RareExemptionsTest::undoKeepsAddress),
           entry(Situation.ABORT_KEEPS_WORKING, RareExemptionsTest::abortKeepsWorking),
@@ -80,7 +81,7 @@ public class RareExemptionsTest {
 
   public static final Set<Situation> EXEMPTIONS = EnumSet.copyOf(SCRIPTS.keySet());
 
-  private final Script run = new Script(1);
+  private final Script run = new Script(Namespace.WIDE, 1);
 
   @ParameterizedTest
   @FieldSource("EXEMPTIONS")
@@ -272,6 +273,16 @@ public class RareExemptionsTest {
     rollBack("n2");
     run.world.pass(Commands.RETIREMENT_WINDOW.multipliedBy(2));
     retire("n1 n2");
+  }
+
+  private void pointerOfManualAddress() {
+    commit("m2", WideCatalogue.machine(name("m2"), false));
+    commit("m1", WideCatalogue.machine(name("m1"), false));
+    commit("m1", WideCatalogue.machine(name("m1"), true));
+    run.operator.put(name("m1"), RecordType.A, WideCatalogue.machine(name("m1"), false));
+    run.operator.allowRetiring(WideCatalogue.REVERSE, 1);
+    run.world.pass(Commands.RETIREMENT_DELAY);
+    run.agents.rest();
   }
 
   private void undoFrozen() {

@@ -22,17 +22,25 @@ final class Script {
 
   private final SortedMap<DomainName, SortedMap<RecordType, Stated>> entries = new TreeMap<>();
 
-  final World world = new World(1, false);
-  final Store store = world.newStore(State.EMPTY);
-  final Judges judges = Judges.of(world, store);
-  final Commands operator = new Commands(world, store, judges, new SeededRandom(0));
+  final World world;
+  final Store store;
+  final Judges judges;
+  final Commands operator;
   final Fleet agents;
 
   /// Begins at rest and without protections. The zone has 12 names: its apex, the wildcard,
   /// `front`, and `n1` to `n9`.
   Script(int planners) {
+    this(Namespace.NARROW, planners);
+  }
+
+  Script(Namespace namespace, int planners) {
+    world = new World(namespace, 1, false);
+    store = world.newStore(State.EMPTY);
+    judges = Judges.of(world, store);
+    operator = new Commands(world, store, judges, new SeededRandom(0));
     agents = new Fleet(world, store, judges, planners, 1000, new SeededRandom(0), () -> {});
-    Catalogue.ZONES.forEach(zone -> operator.send(SimulatedNames.creation(zone)));
+    namespace.zones().forEach(zone -> operator.send(SimulatedNames.creation(zone)));
     write("*.w front n1 n2 n3 n4 n5 n6 n7 n8 n9", fixed(2));
     agents.rest();
   }
@@ -85,7 +93,10 @@ final class Script {
   }
 
   PlanFiles files() {
-    return new PlanFiles(new TreeMap<>(entries));
+    PlanFiles files = PlanFiles.empty(world.namespace());
+    files.entries().putAll(entries);
+    files.expectPointers();
+    return files;
   }
 
   /// Sets `max-removal` to 50 % and `velocity` to 60 %.

@@ -1,4 +1,4 @@
-package dev.holdfast.chaos.simulation.plans;
+package dev.holdfast.chaos.simulation.single;
 
 import dev.holdfast.agents.enactor.EnactmentOutcome;
 import dev.holdfast.agents.enactor.SealedPlans;
@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
 /// same pass, but does not know that a plan is atomic, and writes every parent last.
 ///
 /// @param onWrite gets the generation of each enactment
-record EnactorView(SimulatedPlans plans, boolean isEarlier, LongConsumer onWrite)
+public record EnactorView(SimulatedPlans plans, boolean isEarlier, LongConsumer onWrite)
     implements SealedPlans {
 
   @Override
