@@ -11,6 +11,11 @@ final class ModuleMutations {
   static List<Mutation> all() {
     return List.of(
         Mutation.in(
+            "NameOrder",
+            "a new subtree split by a stage",
+            "EnactPlan",
+            edit("protocol/write/StageLimit.java", " && hasLostWildcard(update)", " && false")),
+        Mutation.in(
             "Access_commands",
             "the last admin revoked",
             "RevokeRole",

@@ -5,8 +5,8 @@ import static dev.holdfast.spec.conformance.Mutation.edit;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The bugs that the comparison with `Head.tla`, `Versions.tla`, `Branches.tla`, `Returns.tla` and
-/// `FileSoas.tla` must find.
+/// The bugs that the comparison with `Head.tla`, `Versions.tla`, `Branches.tla`, `Returns.tla`,
+/// `FileSoas.tla` and `Pointers.tla` must find.
 final class SourceMutations {
   private static final String ORDER = "protocol/sources/VersionOrder.java";
   private static final String BRANCH = "protocol/sources/BranchOrder.java";
@@ -17,6 +17,7 @@ final class SourceMutations {
   private static final String RETIREMENT = "protocol/sources/RetirementTransitions.java";
   private static final String LIMIT = "protocol/write/RetirementLimit.java";
   private static final String KIND = "protocol/write/ChangeKind.java";
+  private static final String MARKED = "protocol/sources/MarkedNames.java";
   private static final String SOA_UPDATES = "protocol/sources/SoaUpdates.java";
 
   private SourceMutations() {}
@@ -178,6 +179,26 @@ final class SourceMutations {
             "the target of an MX retired",
             "Retire",
             edit(LIMIT, "isHost(update, draft.zones())", "false")),
+        Mutation.in(
+            "Head_wildcard_mail",
+            "the target of an MX deleted by a revert",
+            "Retire",
+            edit("protocol/sources/RevertedNames.java", " || isTarget(owner, after)", "")),
+        Mutation.in(
+            "Pointers",
+            "a PTR record retired while the edit of its host is held",
+            "RetirePointer",
+            edit(MARKED, "isHeld(it) || awaitsRetirement(host)", "awaitsRetirement(host)")),
+        Mutation.in(
+            "Pointers",
+            "a PTR record retired before its host",
+            "RetirePointer",
+            edit(MARKED, "isHeld(it) || awaitsRetirement(host)", "isHeld(it)")),
+        Mutation.in(
+            "Pointers",
+            "a dropped PTR record kept for its live address",
+            "RetirePointer",
+            edit(MARKED, "isHeld(it) || awaitsRetirement(host)", "true")),
         Mutation.in(
             "Head_teams",
             "other sources' names overlooked",
