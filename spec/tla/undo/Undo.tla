@@ -227,20 +227,31 @@ First(p) ==
             IN  IF RepeatStandsForPlan /\ Repeats(q) /\ q - 1 > finished THEN Back(q - 1, finished) ELSE q
     IN  Back(p, 0)
 
+(* Whether the last plan that has reached n before the edit had its value  *)
+(* too, or none has come after the last put.  The files have then not      *)
+(* taken over the value of a put.                                          *)
+StayedInFiles(n, t, edit) ==
+    \/ \E other \in Range(live[n].history) : other.by \notin DOMAIN plans /\ other.to = edit.from
+    \/ Stated(edit.from)[t] = edit.is[t]
+
 (* Whether a later plan has brought the value for plan p: while p waited,  *)
-(* from the same commit, or with no other value in between.                *)
+(* from the same commit, or with no other value of the files in between.   *)
 IsCarried(p, n, t, edit) ==
     /\ CarriedIsRestored /\ edit.by > p /\ edit.is[t] = Stated(p)[t]
     /\ \/ edit.from < p \/ plans[edit.by].commit = plans[p].commit
        \/ OvertakenIsCarried /\ \A other \in Range(EditsOf(n, {t})) :
-             other.to \in p..(edit.by - 1) => other.by = ByUndo \/ other.is[t] = edit.is[t]
+             other.to \in p..(edit.by - 1) =>
+                 \/ other.by = ByUndo \/ other.is[t] = edit.is[t]
+                 \/ GivenBackIsCarried /\ other.by = ByPut /\ StayedInFiles(n, t, edit)
 
-(* What n has without the values of the plans from `first` to p.           *)
+(* What n has without the values of the plans from `first` to p.  Their    *)
+(* record sets return to the version before the oldest of these edits.     *)
 Restored(first, p, n) ==
-    [t \in Types |->
-        LET own == {edit \in If(n \in plans[first].names, Origin(n, t, Has(n)[t])) :
-                       edit.by \in first..p \/ IsCarried(p, n, t, edit)}
-        IN  IF own = {} THEN Has(n)[t] ELSE (CHOOSE edit \in own : TRUE).was[t]]
+    LET Own(t) == {edit \in If(n \in plans[first].names, Origin(n, t, Has(n)[t])) :
+                      edit.by \in first..p \/ IsCarried(p, n, t, edit)}
+        own    == TLCEval([t \in Types |-> Own(t)])
+        oldest == CHOOSE edit \in UNION Range(own) : \A other \in UNION Range(own) : edit.by <= other.by
+    IN  [t \in Types |-> IF own[t] = {} THEN Has(n)[t] ELSE oldest.was[t]]
 
 (* The copies without those of their values that a correction has replaced *)
 (* already.                                                                *)
@@ -347,7 +358,8 @@ KindOf(types) == IF types = Types THEN "roll back name" ELSE "roll back type"
 
 (* An operator undoes the last edit of a name, or of one of its record     *)
 (* sets.  During a rollout, that also means the names that wait for the    *)
-(* same value.                                                             *)
+(* same value.  If a put has overruled the newest commit at the name, the  *)
+(* undo of a put is another such manual change.                            *)
 RollBackName(n, types) ==
     /\ Act(KindOf(types)) /\ EditsOf(n, types) # <<>>
     /\ LET edit    == EditsOf(n, types)[1]
@@ -356,10 +368,13 @@ RollBackName(n, types) ==
                            /\ \E p \in Waiting(m) : Stated(p)[t] = edit.is[t]
            meant   == If(edit.by \in DOMAIN plans,
                          UNION {{<<m, t, edit.is[t]>> : m \in {m \in Names : m = n \/ Awaits(m, t)}} : t \in changed})
+           IsLatePut(it) == it.by = ByPut /\ it.to \in DOMAIN plans /\ plans[it.to].commit = commit
+           byHand  == If(edit.by = ByPut /\ \E it \in Range(live[n].history) : IsLatePut(it),
+                         {n} \X (changed \cap Differing(edit.was, Repo[commit])))
        IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)], rollOut.copies,
                        If(edit.by \in DOMAIN plans, Rejections(n, changed, Has(n), edit.by)), {}, {})
            /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup meant,
-                                     !.overruled = @ \cup InFiles(meant \cup Removed)]
+                                     !.overruled = @ \cup InFiles(meant \cup Removed) \cup byHand]
 
 (* The gate fails, or an operator aborts the rollout.                      *)
 AbortRollOut ==

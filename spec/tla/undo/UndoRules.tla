@@ -10,7 +10,7 @@ ASSUME Without \subseteq
       "carried is revised",
       "abort holds zone", "repeat stands for plan", "carried is restored",
       "overtaken is unfinished", "late is unfinished", "overtaken is carried",
-      "undo is no origin", "other sets pass",
+      "given back is carried", "undo is no origin", "other sets pass",
       "correction is unmarked", "marks are by set",
       "correction ends rejection", "only newer corrects",
       "give-back ends rejection", "freeze stops plans",
@@ -64,6 +64,9 @@ CarriedIsRestored == "carried is restored" \notin Without
 
 \* That also holds where the plan was overtaken or aborted first.
 OvertakenIsCarried == "overtaken is carried" \notin Without
+
+\* It includes the values that a later commit has brought after a give-back.
+GivenBackIsCarried == "given back is carried" \notin Without
 
 \* It includes the values that an undo has brought back.
 UndoIsNoOrigin == "undo is no origin" \notin Without

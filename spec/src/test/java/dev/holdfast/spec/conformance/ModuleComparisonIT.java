@@ -71,6 +71,7 @@ class ModuleComparisonIT {
     "Undo_repeats,        EnactPlan RollBackPlan RollBackName",
     "Undo_twice,          EnactPlan RollBackPlan RollBackName",
     "Undo_given_back,     RollBackPlan",
+    "Undo_carried,        RollBackPlan",
     "Repairs,             Refresh EnactPlan Put RollBack",
     "Drains,              Drain Undrain"
   })

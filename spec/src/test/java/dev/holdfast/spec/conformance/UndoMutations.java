@@ -123,6 +123,11 @@ final class UndoMutations {
             "RollBackPlan",
             edit("protocol/plans/PlanEdits.java", "|| wasStillWanted(name, edit, later)", "")),
         Mutation.in(
+            "Undo_carried",
+            "a value that was carried after a give-back not restored",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "state.has(Feature.GIVEN_BACK_VALUES)", "false")),
+        Mutation.in(
             "Undo_twice",
             "an undo taken for the origin of a value",
             "RollBackPlan",

@@ -237,7 +237,11 @@ public enum Feature {
 
   /// The records that a parent zone has within another zone can be orphans, except for the
   /// delegation and its glue.
-  PARENT_ORPHANS(10);
+  PARENT_ORPHANS(10),
+
+  /// The rollback of a plan also undoes its value where a later commit has brought it, after a put
+  /// was given back.
+  GIVEN_BACK_VALUES(10);
 
   private final int format;
 

@@ -276,8 +276,8 @@ public final class PlanEdits {
             .isPresent();
   }
 
-  /// A put of another record set may have overtaken the plan, or an abort may have undone it. Its
-  /// value has then stayed in the files, unless the record set has got another one in between.
+  /// A put may have overtaken the plan, or an abort may have undone it. Its value has then stayed in
+  /// the files, unless they have given the record set another one in between.
   private boolean wasStillWanted(NameState name, SetEdit edit, Plan later) {
     return plan().origin().followsFiles()
         && haveSameMaker(plan(), later)
@@ -285,7 +285,25 @@ public final class PlanEdits {
             .filter(
                 it -> it.generation() > plan().generation() && it.generation() < edit.generation())
             .allMatch(it ->
-                isUndo(it) || it.after().wanted().isSameAt(edit.type(), edit.after().wanted()));
+                isUndo(it)
+                    || it.after().wanted().isSameAt(edit.type(), edit.after().wanted())
+                    || isPut(it.after().change(), it.generation()) && stayedInFiles(name, edit));
+  }
+
+  /// Whether the last plan that reached the name before the edit had the edit's value too, or none
+  /// came after the last put. Otherwise the files may have taken over the value of that put.
+  private boolean stayedInFiles(NameState name, SetEdit edit) {
+    return state.has(Feature.GIVEN_BACK_VALUES)
+        && state
+            .plans()
+            .find(edit.before().fence())
+            .map(last ->
+                last instanceof Plan.Sealed it
+                    && it.contents().covers(name.owner())
+                    && it.contents()
+                        .wanted(name.owner())
+                        .isSameAt(edit.type(), edit.after().wanted()))
+            .orElse(true);
   }
 
   /// The values of the plan that have not reached the name. A planner repeats those that a write of
