@@ -19,7 +19,7 @@ VARIABLES
     retired,      \* what the budget for deletions counts
     deletions,    \* those that a return would refund: [missing, payer]
     late,         \* whether the name existed before it got its DHCID
-    origin,       \* how the name came to be, "none", "lease" or "other": a witness
+    origin,       \* how the name came to be: a witness; see OriginAfter
     kept,         \* what clients relied on when the tick began: a witness
     calm          \* whether the tick had only charged deletions and their returns: a witness
 
@@ -103,6 +103,17 @@ DeletionBy(new) ==
     ELSE {[missing |-> Only(sets, Types \ Has(new)),
            payer   |-> IF IsGuarded(new) THEN "permission" ELSE "zone"]}
 
+(* A name is "none", a "lease" or "other".  A lease that has had a TXT     *)
+(* record is "mixed": its changes may count, and no client relies on it.   *)
+(* So is a lease that follows a challenge which has "ended" in this tick.  *)
+OriginAfter(new) ==
+    IF origin = "other" /\ AtChallenge /\ Has(sets) = {"TXT"} /\ new = None THEN "ended"
+    ELSE IF origin \in {"other", "mixed"} THEN origin
+    ELSE IF new = None THEN "none"
+    ELSE IF origin = "lease" /\ "TXT" \in Has(new) THEN "mixed"
+    ELSE IF "DHCID" \notin Has(new) THEN "other"
+    ELSE IF "TXT" \in Has(new) \/ origin = "ended" THEN "mixed" ELSE "lease"
+
 (* A program or a person writes the name.                                  *)
 Write(new) ==
     /\ new # sets /\ Passes(new) = TRUE
@@ -112,9 +123,7 @@ Write(new) ==
     /\ deletions' = {d \in Settled(new) : d.missing # None} \cup DeletionBy(new)
     /\ late' = IF "DHCID" \in Has(sets) \cup Missing THEN late
                ELSE "DHCID" \in Has(new) /\ (sets # None \/ (deletions # {} /\ ReturnIsNoBirth))
-    /\ origin' = IF origin = "other" THEN "other"
-                 ELSE IF new = None THEN "none"
-                 ELSE IF "DHCID" \in Has(new) THEN "lease" ELSE "other"
+    /\ origin' = OriginAfter(new)
     /\ calm' = (calm /\ ~IsChallenge(new)
                      /\ (OnlyDeletes(new) \/ \A t \in Changed(new) : new[t] = kept[t]))
     /\ UNCHANGED kept
@@ -123,8 +132,8 @@ Write(new) ==
 Tick ==
     /\ spent' = 0 /\ retired' = 0 /\ deletions' = {}
     /\ origin' = IF sets = None THEN "none" ELSE origin
-    /\ kept' = IF origin = "lease" THEN None ELSE sets
-    /\ calm' = (origin # "lease")
+    /\ kept' = IF origin \in {"lease", "mixed"} THEN None ELSE sets
+    /\ calm' = (origin \notin {"lease", "mixed"})
     /\ UNCHANGED <<sets, late>>
 
 Init ==
@@ -136,10 +145,12 @@ Next == Tick \/ \E new \in Contents : Write(new)
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* Challenges and leases must always pass, and take from no budget.        *)
+(* Challenges and leases must always pass, and take from no budget.  A     *)
+(* name with a TXT record is no lease.                                     *)
 RoutineIsFree ==
     \A new \in Contents \ {sets} :
-        origin = "lease" \/ (AtChallenge /\ Has(sets) \cup Has(new) = {"TXT"})
+        LET types == Has(sets) \cup Has(new) IN
+        (origin = "lease" /\ "TXT" \notin types) \/ (AtChallenge /\ types = {"TXT"})
             => Passes(new) /\ Cost(new) = 0 /\ ~IsGuarded(new)
 
 (* Record sets that were deleted and restored must cost nothing in the     *)

@@ -252,6 +252,12 @@ SourceAfter(o, standing) ==
             !.rejected      = (@ \cup UNION {Known(c) : c \in left}) \ (lineage \cup {o.commit}),
             !.rejectedUntil = CHOOSE t \in times : \A it \in times : it <= t]
 
+(* People ask for a version by putting such files into the clones of all   *)
+(* reporting planners, unless these have `--branch`, or by accepting it.   *)
+IsAskedFor(z) ==
+    \/ \A p \in reporting : p \notin Strict /\ <<p, live'[z].files>> \in past.manual
+    \/ head[z].accepted = live'[z]
+
 (* A commit is outdated once a later commit of main has been live, or once *)
 (* a zone has left it while main does not contain it.                      *)
 GoLive(z, v) ==
@@ -260,6 +266,8 @@ GoLive(z, v) ==
         left   == {live[z].commit} \ (main \cup {0, v.commit})
     IN  /\ live' = [live EXCEPT ![z] = v]
         /\ past' = [past EXCEPT !.outdated = @ \cup passed \cup left,
+                                !.wayBack = IF v = @ \/ (v.commit \in past.outdated /\ IsAskedFor(z))
+                                            THEN v ELSE NoVersion,
                                 !.isOverridden = @ \/ v.files # "clean" \/ v.commit \notin main \ past.outdated]
 
 Move(o, standing) ==
@@ -443,6 +451,7 @@ Init ==
     /\ named = [p \in Planners |-> "main"] /\ reporting = Planners /\ disturbed = 0
     /\ past = [tips         |-> {1},    \* the commits that have been the tip of main
                outdated     |-> {},     \* see GoLive
+               wayBack      |-> NoVersion,  \* an outdated one that went live last, as people had asked
                manual       |-> {},     \* who had a checkout ("clean") or an edit ("edited")
                haveMoved    |-> FALSE,  \* whether all had a checkout, and main no commit after their return
                isOverridden |-> FALSE]  \* whether other files went live after main's last commit
@@ -467,12 +476,6 @@ Spec == Init /\ [][Next]_vars
 
 Changed == {z \in AllZones : live'[z] # live[z]}
 
-(* People ask for a version by putting such files into the clones of all   *)
-(* reporting planners, unless these have `--branch`, or by accepting it.   *)
-IsAskedFor(z) ==
-    \/ \A p \in reporting : p \notin Strict /\ <<p, live'[z].files>> \in past.manual
-    \/ head[z].accepted = live'[z]
-
 (* The steps of jobs count as disturbances, and those of planners do not.  *)
 IsByJob == disturbed' # disturbed
 
@@ -484,9 +487,11 @@ OnlyProductionGoesLive ==
           \/ IsAskedFor(z) \/ IsByJob]_vars
 
 (* No outdated commit may go live in any zone, unless people ask for it.   *)
-(* Taking back an edit of a zone's own commit does not count.              *)
+(* They may have asked when it went live in another zone. Taking back an   *)
+(* edit of a zone's own commit does not count.                             *)
 NoOutdatedCommit ==
-    [][\A z \in Changed : live'[z].commit \in past.outdated \ {live[z].commit} => IsAskedFor(z)]_vars
+    [][\A z \in Changed :
+          live'[z].commit \in past.outdated \ {live[z].commit} => IsAskedFor(z) \/ live'[z] = past.wayBack]_vars
 
 (* A commit that main has merged must not replace one of main's own that   *)
 (* it lacks, unless people ask for that.                                   *)

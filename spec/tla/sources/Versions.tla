@@ -186,8 +186,10 @@ Restart(p, i) ==
 
 (* Whether all other planners went back from the head to the version v.    *)
 OthersWereReset(p, v) ==
-    /\ v < head.version /\ Planners # {p}
-    /\ \A q \in Planners \ {p} : q \in hadHead /\ v \in {Version(q), copies[q].version}
+    /\ v < head.version \/ \A i \in Places(v) : i < asOf
+    /\ Planners # {p}
+    /\ \A q \in Planners \ {p} :
+          (q \in hadHead \/ copies[q].hadHead) /\ v \in {Version(q), copies[q].version}
 
 (* The files of a running planner are replaced with old ones by mistake.   *)
 Reset(p, i) ==

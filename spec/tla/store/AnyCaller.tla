@@ -180,6 +180,14 @@ GrantingForPlans ==
 
 PlanOverridesSpec == Init /\ [][Planning \/ GrantingForPlans]_vars
 
+(* This specification has all these features together.  To keep its model  *)
+(* small, freezes, guards and overrides are only for single names.         *)
+Together(e) ==
+    \/ Repairing(e) \/ GrantForEnactors({e}, 1) \/ OverrideRunsOut(1) \/ DeleteRecordSetsBringing(e, 1)
+    \/ \E g \in Generations : EnactPlanBringing(g, {e}, "independent", 1)
+
+TogetherSpec == Init /\ [][Next \/ Claiming \/ Forgetting \/ \E e \in Endpoints : Together(e)]_vars
+
 (* A cleanup deletes plans, and removes their entries from the histories   *)
 (* too.  The store does not do this.                                       *)
 CleanUpWithHistory(keep) ==
@@ -232,12 +240,13 @@ ReportsForward ==
 
 (* A name that an operator has frozen must not change, whoever sends the   *)
 (* command and whichever override it names.  If a rollback has frozen it,  *)
-(* only a rollback or a direct write may change it.                        *)
+(* only a rollback or a direct write may change it.  Cleanup goes on, so   *)
+(* the store may forget a name that was deleted before.                    *)
 FrozenStay ==
     [][\A e \in DOMAIN endpoints : IsFrozen(e) =>
-          /\ e \in DOMAIN endpoints'
-          /\ \/ endpoints'[e] = endpoints[e]
-             \/ ~IsFrozenForAll(e) /\ LiveGeneration(e)' = Store!Drawn]_storeVars
+          IF e \notin DOMAIN endpoints' THEN Answer(e) = NoAddress /\ zone' = zone
+          ELSE \/ endpoints'[e] = endpoints[e]
+               \/ ~IsFrozenForAll(e) /\ LiveGeneration(e)' = Store!Drawn]_storeVars
 
 (* A rollback with a freeze must leave the name frozen, so that the next   *)
 (* plan cannot undo it.                                                    *)
@@ -245,20 +254,30 @@ RollBackHolds ==
     [][\A e \in Endpoints, to \in Generations :
           RollBackAndFreeze(e, to) => IsFrozen(e)']_storeVars
 
+Least(e) ==
+    IF e \in DOMAIN guards THEN guards[e] ELSE IF ZoneItself \in DOMAIN guards THEN guards[ZoneItself] ELSE 0
+
+IsRolledBack(e) == LiveGeneration(e)' = Store!Drawn /\ Answer(e)' < Store!Drawn
+
+(* Whether this step takes a use of an override that covers e, or enacts a *)
+(* plan that has taken one.                                                *)
+IsOverridden(e) ==
+    \E o \in DOMAIN overrides \cap DOMAIN overrides' :
+        /\ e \in overrides[o].at /\ ~overrides[o].expired
+        /\ overrides'[o].uses < overrides[o].uses \/ LiveGeneration(e)' \in overrides[o].usedBy
+
 (* A new content must have as many addresses as the name's setting         *)
 (* requires, or else the zone's setting.  The exceptions are a name that   *)
 (* is retired on purpose, one that had too few addresses before and loses  *)
-(* none, and a rollback.                                                   *)
+(* none, a rollback, and a write with an override.                         *)
 EnoughAddresses ==
     [][\A e \in DOMAIN endpoints' :
           (/\ e \in owed'
            /\ e \in DOMAIN endpoints => endpoints'[e].live # endpoints[e].live) =>
-          LET least  == IF e \in DOMAIN guards THEN guards[e]
-                        ELSE IF ZoneItself \in DOMAIN guards THEN guards[ZoneItself] ELSE 0
-              before == AddressesIn(Answer(e))
+          LET before == AddressesIn(Answer(e))
               after  == AddressesIn(endpoints'[e].live.content)
-          IN  \/ after >= least \/ (before > 0 /\ after >= before)
-              \/ LiveGeneration(e)' = Store!Drawn /\ Answer(e)' < Store!Drawn]_storeVars
+          IN  \/ after >= Least(e) \/ (before > 0 /\ after >= before) \/ IsOverridden(e)
+              \/ IsRolledBack(e)]_storeVars
 
 (* A name may go empty only by taking one use of an override that is in    *)
 (* force and covers that name.                                             *)
@@ -268,11 +287,15 @@ EndingTakesAUse ==
               /\ {e, ZoneItself} \cap Permitted(o) # {}
               /\ overrides'[o].uses < overrides[o].uses]_storeVars
 
-(* An override may lose a use only in a step that empties a name.          *)
+(* An override may lose a use only in a step that empties a name, or gives *)
+(* it fewer addresses than min-addresses requires.  A rollback needs no    *)
+(* override for the latter.                                                *)
 UsesAreForEnding ==
     [][\A o \in DOMAIN overrides \cap DOMAIN overrides' :
           overrides'[o].uses < overrides[o].uses =>
-          \E e \in Endpoints : Answer(e) # NoAddress /\ Answer(e)' = NoAddress]_storeVars
+          \E e \in Endpoints : Answer(e)' # Answer(e) /\
+              \/ Answer(e)' = NoAddress
+              \/ AddressesIn(Answer(e)') < Least(e) /\ ~IsRolledBack(e)]_storeVars
 
 (* If overrides are granted for single plans, only such a plan may empty a *)
 (* name.                                                                   *)
@@ -293,10 +316,11 @@ HistoryWithinLimit ==
           Len(endpoints'[e].history) <= historyLimit]_storeVars
 
 (* The store must not forget a name while an external provider is known to *)
-(* hold an older generation of it.                                         *)
+(* hold an older generation of it.  The deletion of a zone is no plan, so  *)
+(* it reaches no provider.                                                 *)
 TargetsGetDeletions ==
     \A t \in DOMAIN held, e \in Endpoints \ DOMAIN endpoints :
-        HeldBy(t, e) \notin 1..highest[e] - 1
+        highest[e] > zone.floor => HeldBy(t, e) \notin 1..highest[e] - 1
 
 -----------------------------------------------------------------------------
 (* The following properties are not promises.  Each one is false on        *)

@@ -745,13 +745,13 @@ IsContained ==
 IsCareful(p, n) ==
     /\ \A a \in AllIn(live'[n].answer) \ AllIn(live[n].answer) : facts.health[a] # "unchecked"
     /\ plans[p].version[n].TXT = "kept" => live'[n].wanted.TXT = live[n].wanted.TXT
-    /\ n = "apex" /\ Staged => Pending(p)' \subseteq frozen
+    /\ n = "apex" /\ Staged => \A m \in Pending(p)' : m \in frozen \/ ~ENABLED EnactPlan(p, {m})
 
 (* Edits must change no more names than the budget and the stage allow,    *)
 (* and a refused or undone routing policy must be in no answer.  A plan    *)
 (* must bring no unchecked address, leave the types that it keeps, and     *)
-(* change the apex last.  A rollout must not end on a stage that it has    *)
-(* not tried.                                                              *)
+(* change the apex after all names that the store does not refuse.  A      *)
+(* rollout must not end on a stage that it has not tried.                  *)
 Containment ==
     [][/\ IsContained'
        /\ \A n \in Rewritten : \A p \in {witness'.last[n].plan} \ {0} : IsCareful(p, n)
@@ -863,6 +863,11 @@ FrozenStays == [][\A n \in frozen : UNCHANGED <<live[n].wanted, live[n].answer>>
 (* After an abort, no plan may bring a new routing policy.                 *)
 AbortHoldsEveryPlan ==
     [][rollOut.phase = "aborted" => \A n \in Redefined : live'[n].wanted.A \in {Start, "static"}]_vars
+
+(* The apex must wait for every other name that is not frozen.             *)
+ApexWaitsForAll ==
+    [][\A p \in DOMAIN plans : "apex" \in Pending(p) \ Pending(p)' /\ disturbed' = disturbed
+                                   => Pending(p)' \subseteq frozen]_vars
 
 (* No name may get the routing policy of files that a guard has refused.   *)
 RefusedFilesStayOut ==

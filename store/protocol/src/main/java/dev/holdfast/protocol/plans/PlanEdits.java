@@ -276,8 +276,8 @@ public final class PlanEdits {
             .isPresent();
   }
 
-  /// A put may have overtaken the plan, or an abort may have undone it. Its value has then stayed in
-  /// the files, unless they have given the record set another one in between.
+  /// A put may have overtaken the plan, or an abort may have undone it. Its value has then stayed
+  /// in the files, unless they have given the record set another one in between.
   private boolean wasStillWanted(NameState name, SetEdit edit, Plan later) {
     return plan().origin().followsFiles()
         && haveSameMaker(plan(), later)
