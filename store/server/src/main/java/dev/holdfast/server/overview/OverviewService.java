@@ -16,6 +16,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
+import dev.holdfast.server.read.UnicodeNames;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.translation.control.GuardMessages;
 import dev.holdfast.server.translation.control.RollOutMessages;
@@ -36,9 +37,9 @@ import dev.holdfast.v1.ZoneSummary;
 import dev.holdfast.zone.Zone;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Serves the overview, the summaries of zones, and previews of actions.
@@ -115,13 +116,12 @@ public final class OverviewService extends OverviewServiceGrpc.OverviewServiceIm
     Optional<DomainName> after = page.afterAs(DomainName::of);
     ReadState moment = reads.at(request.getRead());
     Viewer viewer = viewer(moment);
-    String part = request.getNamePart().strip().toLowerCase(Locale.ROOT);
+    Predicate<DomainName> hasPart = UnicodeNames.containing(request.getNamePart().strip());
     var zones = moment.state().zones().byName();
     var filled =
         page.fill(
             after.map(last -> zones.tailMap(last, false)).orElse(zones).values().stream()
-                .filter(
-                    zone -> zone.name().toString().contains(part) && viewer.seesZone(zone.name()))
+                .filter(zone -> hasPart.test(zone.name()) && viewer.seesZone(zone.name()))
                 .iterator(),
             zone -> zone.name().toString(),
             zone -> Optional.of(summary(zone, moment.state(), moment.now())));

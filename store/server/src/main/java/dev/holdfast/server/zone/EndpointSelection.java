@@ -6,12 +6,14 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.read.Lookups;
+import dev.holdfast.server.read.UnicodeNames;
 import dev.holdfast.server.watch.WatchTarget;
 import dev.holdfast.v1.Selection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Selects endpoints for a list or a watch. Every condition that is set must match.
@@ -19,7 +21,7 @@ record EndpointSelection(
     Optional<DomainName> zone,
     Optional<DomainName> under,
     String namePrefix,
-    String namePart,
+    Predicate<DomainName> namePart,
     Set<DomainName> names) {
 
   static EndpointSelection of(Selection selection) {
@@ -28,7 +30,7 @@ record EndpointSelection(
         optional(field.child("zone"), selection.getZone()),
         optional(field.child("under"), selection.getUnder()),
         asStored(selection.getNamePrefix()),
-        asStored(selection.getNamePart()),
+        UnicodeNames.containing(selection.getNamePart()),
         Set.copyOf(names(field.child("names"), selection.getNamesList())));
   }
 
@@ -73,6 +75,6 @@ record EndpointSelection(
         && under.map(owner::isWithin).orElse(true)
         && (names.isEmpty() || names.contains(owner))
         && owner.beginsWith(namePrefix)
-        && owner.contains(namePart);
+        && namePart.test(owner);
   }
 }
