@@ -1,8 +1,10 @@
 package dev.holdfast.server.overview;
 
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Routine;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.WaitingNames;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 /// Puts the overview together.
 public final class Overview {
 
+  private static final int PLAN_NAMES = 3;
   private static final int CHANGES = 10;
   private static final int REFUSALS = 30;
 
@@ -131,6 +134,15 @@ public final class Overview {
         .orElse("entry " + entry.sequence());
   }
 
+  private static List<String> firstNames(Plan plan) {
+    return plan instanceof Plan.Sealed sealed
+        ? sealed.contents().endpoints().keySet().stream()
+            .limit(PLAN_NAMES)
+            .map(DomainName::toString)
+            .toList()
+        : List.of();
+  }
+
   private static RecentChange change(Viewer viewer, List<AuditEntry> entries) {
     RecentChange.Builder change =
         RecentChange.newBuilder()
@@ -143,6 +155,7 @@ public final class Overview {
         .ifPresent(plan ->
             change
                 .setPlan(PlanMessages.plan(plan))
+                .addAllPlanNames(firstNames(plan))
                 .addAllActions(
                     viewer.permitted(
                         OperatorAction.newBuilder()
