@@ -56,6 +56,12 @@ public final class SoaMessages {
         .build();
   }
 
+  /// Why the SOA record of a zone that was imported with its signatures must not change alone.
+  public static String signedElsewhere(String zone) {
+    return "Zone %s was imported with its signatures, which cover the SOA record. Change the record in the zone's file, sign the file and import it."
+        .formatted(zone);
+  }
+
   private static int seconds(Field field, int unsigned) {
     return field.number(unsigned, 0, Integer.MAX_VALUE);
   }

@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;
@@ -114,9 +115,7 @@ final class SetSoa extends ClusterCommand {
 
   private static void refuseIfSignedElsewhere(Zone zone, HoldfastClient client) {
     if (SoaImport.isSignedElsewhere(zone, client)) {
-      throw CommandException.refused(
-          "Zone %s was imported with its signatures, which cover the SOA record. Change the record in the zone's file, sign the file and import it."
-              .formatted(zone.getName()));
+      throw CommandException.refused(SoaMessages.signedElsewhere(zone.getName()));
     }
   }
 }

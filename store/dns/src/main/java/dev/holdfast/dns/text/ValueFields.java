@@ -1,5 +1,6 @@
 package dev.holdfast.dns.text;
 
+import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
@@ -7,6 +8,8 @@ import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -15,8 +18,11 @@ import java.util.stream.IntStream;
 ///
 /// A type has several fields if each field of its grammar is one number, name or string. All other
 /// types have a single field, which holds the value as [ValueReview#typed] reads it. Strings are
-/// typed without their quotes.
+/// typed without their quotes, and names may be typed in Unicode.
 public final class ValueFields {
+
+  /// A word, or all from the first quote on.
+  private static final Pattern WORD = Pattern.compile("\"(?s:.*)|[^\\s\"]+");
 
   private final RecordType type;
 
@@ -103,7 +109,7 @@ public final class ValueFields {
       throw new InvalidRecordException("the %s is missing".formatted(labels.get(index)));
     }
     if (fields.isEmpty()) {
-      var _ = ValueReview.typed(type, text);
+      var _ = ValueReview.typed(type, whole(text));
       return;
     }
     RdataField field = fields.get(index);
@@ -119,7 +125,7 @@ public final class ValueFields {
   public Rdata join(List<String> texts) {
     String typed =
         fields.isEmpty()
-            ? texts.getFirst()
+            ? whole(texts.getFirst())
             : IntStream.range(0, fields.size())
                 .mapToObj(i -> word(fields.get(i), texts.get(i)))
                 .collect(Collectors.joining(" "));
@@ -132,6 +138,23 @@ public final class ValueFields {
 
   private static String word(RdataField field, String text) {
     String word = text.strip();
-    return isString(field) && !word.startsWith("\"") ? ValueReview.quoted(text) : word;
+    if (!isString(field)) {
+      return withALabels(word);
+    }
+    return word.startsWith("\"") ? word : ValueReview.quoted(text);
+  }
+
+  private String whole(String text) {
+    return ValueReview.isText(type) ? text : withALabels(text);
+  }
+
+  /// Outside quotes, only a name can have characters that are not ASCII.
+  private static String withALabels(String text) {
+    return WORD.matcher(text)
+        .replaceAll(word ->
+            Matcher.quoteReplacement(
+                word.group().startsWith("\"")
+                    ? word.group()
+                    : ALabelForm.orUnchanged(word.group())));
   }
 }

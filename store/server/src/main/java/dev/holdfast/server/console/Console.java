@@ -143,7 +143,7 @@ public final class Console implements HttpHandler {
   private void requireOwnPage(ReceivedRequest request) {
     if (request.header(OWN_HEADER).isEmpty()) {
       throw new Failure.InvalidInput(
-              "header " + OWN_HEADER, "is missing; only the console's own page sends it")
+              "header " + OWN_HEADER, "is missing; send 'Holdfast-Console: 1'")
           .toException();
     }
     hosts.require(request.header("Host").orElse(""));

@@ -2,6 +2,7 @@ package dev.holdfast.server.console;
 
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
+import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.InvalidRecordException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,11 @@ final class FormInput {
 
   String text(String name) {
     return value(name).getStringValue();
+  }
+
+  /// A DNS name, which may be typed in Unicode.
+  String name(String field) {
+    return ALabelForm.orUnchanged(text(field).strip());
   }
 
   List<String> texts(String name) {

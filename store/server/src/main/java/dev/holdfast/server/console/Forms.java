@@ -4,13 +4,19 @@ import com.google.gson.JsonElement;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.Identity;
+import dev.holdfast.server.read.UnicodeNames;
 import dev.holdfast.server.translation.refusal.Refusals;
 import io.grpc.Status;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// Answers the requests below `/console/forms/`, which turn what a person has typed into requests
@@ -20,11 +26,13 @@ final class Forms {
 
   private final Authentication authentication;
   private final Supplier<State> states;
+  private final ApiBridge api;
   private final ZoneFileForm zoneFiles;
 
   Forms(Authentication authentication, Supplier<State> states, ApiBridge api) {
     this.authentication = authentication;
     this.states = states;
+    this.api = api;
     this.zoneFiles = new ZoneFileForm(api);
   }
 
@@ -42,13 +50,25 @@ final class Forms {
           case "types" -> RecordSetForm.types();
           case "values" -> RecordSetForm.split(input);
           case "record-set" -> RecordSetForm.read(input, caller);
-          case "zone" -> NewZoneForm.read(input);
+          case "zone" -> NewZoneForm.read(input, new ImportTrial(api, caller));
+          case "soa" -> SoaForm.read(input, new ImportTrial(api, caller));
+          case "zone-deletion" -> ZoneDeletionForm.read(input, caller);
+          case "a-labels" -> Map.of("name", input.name("name"));
+          case "unicode" -> Map.of("unicode", unicode(input.texts("names")));
           case "zone-file" -> zoneFiles.read(input, caller);
           default ->
               throw Status.UNIMPLEMENTED
                   .withDescription("The console has no form " + form)
                   .asRuntimeException();
         });
+  }
+
+  /// The Unicode forms that the page may show beside these names.
+  private static Map<String, String> unicode(List<String> names) {
+    Field.of("names").count(names.size(), 0, Limits.NAMES_PER_CALL, "names");
+    Map<String, String> forms = new HashMap<>();
+    names.forEach(name -> UnicodeNames.toShow(name).ifPresent(form -> forms.put(name, form)));
+    return forms;
   }
 
   /// The principal that has sent a form, and the node's state at that moment.

@@ -1,12 +1,17 @@
 package dev.holdfast.server.console;
 
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
 import dev.holdfast.dns.text.TtlText;
 import dev.holdfast.dns.text.ValueReview;
 import dev.holdfast.mapping.NewZone;
+import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.CreateZoneRequest;
+import dev.holdfast.v1.ImportZoneRequest;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,15 +24,13 @@ final class NewZoneForm {
 
   private NewZoneForm() {}
 
-  /// The request of the API, or the problems of the form.
-  static Map<String, ?> read(FormInput input) {
-    Optional<DomainName> zone = input.read("zone", () -> zone(input.text("zone").strip()));
+  /// The request of the API with the warnings of the record checks, or the problems of the form.
+  static Map<String, ?> read(FormInput input, ImportTrial trial) throws IOException {
+    Optional<DomainName> zone = input.read("zone", () -> zone(input.name("zone"), trial.caller()));
     Optional<List<String>> servers = input.read("servers", () -> servers(input.text("servers")));
     String address = input.text("mailbox").strip();
     Optional<String> mailbox =
-        address.isEmpty()
-            ? Optional.empty()
-            : input.read("mailbox", () -> name(ValueReview.mailbox(address)));
+        address.isEmpty() ? Optional.empty() : input.read("mailbox", () -> mailbox(address));
     String ttl = input.text("ttl").strip();
     Optional<Integer> seconds =
         input.read("ttl", () -> ttl.isEmpty() ? NewZone.TTL_SECONDS : TtlText.parse(ttl));
@@ -38,14 +41,24 @@ final class NewZoneForm {
         NewZone.request(
             zone.orElseThrow().toString(), servers.orElseThrow(), seconds.orElseThrow());
     mailbox.ifPresent(request.getSoaBuilder()::setResponsibleMailbox);
-    return Map.of("request", request.build());
+    ImportZoneRequest.Builder asImport =
+        ImportZoneRequest.newBuilder().setZone(request.getName()).setSoa(request.getSoa());
+    asImport
+        .addEndpointsBuilder()
+        .setName(request.getName())
+        .addAllRecordSets(request.getApexList());
+    return Map.of("request", request.build(), "warnings", trial.warnings(asImport.build()));
   }
 
-  private static DomainName zone(String text) {
+  private static DomainName zone(String text, Forms.Caller caller) {
     if (text.isEmpty()) {
       throw new InvalidRecordException("the name of the zone is missing");
     }
-    return DomainName.of(text);
+    DomainName zone = DomainName.of(text);
+    if (caller.has(Role.READER, Area.zone(zone)) && caller.state().zones().find(zone).isPresent()) {
+      throw new InvalidRecordException("the zone %s exists already".formatted(zone));
+    }
+    return zone;
   }
 
   private static List<String> servers(String text) {
@@ -62,7 +75,19 @@ final class NewZoneForm {
     return servers;
   }
 
-  private static String name(String text) {
+  /// Only the domain of an email address can have A-labels.
+  static String mailbox(String address) {
+    int domain = address.indexOf('@') + 1;
+    return qualified(
+        ValueReview.mailbox(
+            address.substring(0, domain) + ALabelForm.orUnchanged(address.substring(domain))));
+  }
+
+  static String name(String text) {
+    return qualified(ALabelForm.orUnchanged(text));
+  }
+
+  private static String qualified(String text) {
     return DomainName.of(ValueReview.typed(RecordType.NS, text)).toString();
   }
 }

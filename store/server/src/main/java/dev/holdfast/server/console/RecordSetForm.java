@@ -95,7 +95,7 @@ final class RecordSetForm {
             "name",
             () ->
                 zones.endpointOf(
-                    zones.nameIn(zone, TypedOwner.in(zone, input.text("name"))), type));
+                    zones.nameIn(zone, TypedOwner.in(zone, input.name("name"))), type));
     owner
         .filter(name -> !caller.has(Role.OPERATOR, new Area.Name(name)))
         .ifPresent(name ->

@@ -52,7 +52,7 @@ final class ZoneFileForm {
   /// @throws io.grpc.StatusRuntimeException with the refusals, if the store would refuse the import
   synchronized Map<String, ?> read(FormInput input, Forms.Caller caller) throws IOException {
     caller.require(Role.OPERATOR, new Area.Nowhere());
-    String typed = input.text("zone").strip();
+    String typed = input.name("zone");
     Optional<DomainName> origin =
         typed.isEmpty() ? Optional.empty() : input.read("zone", () -> DomainName.of(typed));
     String name = input.text("fileName").isEmpty() ? "file" : input.text("fileName");

@@ -26,8 +26,14 @@ public record AssumedOverride(State state, long id) {
   /// Grants `assumed` as the caller of the current call, and throws the failure of a refused grant.
   public static AssumedOverride in(
       State state, NeededOverride assumed, Instant now, ResponseHeader header) {
+    return in(state, CallerInterceptor.name(), assumed, now, header);
+  }
+
+  /// Grants `assumed` as `caller`, and throws the failure of a refused grant.
+  public static AssumedOverride in(
+      State state, String caller, NeededOverride assumed, Instant now, ResponseHeader header) {
     Command grant = OverrideService.forOneChange(assumed);
-    AppliedCommand act = AppliedCommand.tried(state, CallerInterceptor.name(), grant, now);
+    AppliedCommand act = AppliedCommand.tried(state, caller, grant, now);
     if (act.outcome() instanceof Outcome.Refused refused) {
       throw Refusals.failure(refused, grant, state, header).toException();
     }
