@@ -7,6 +7,7 @@ import static dev.holdfast.browser.Pages.REASON;
 import static dev.holdfast.browser.Pages.SCREENSHOTS;
 import static dev.holdfast.browser.Pages.concerns;
 import static dev.holdfast.browser.Pages.confirm;
+import static dev.holdfast.browser.Pages.confirmDespiteWarnings;
 import static dev.holdfast.browser.Pages.press;
 import static dev.holdfast.browser.Pages.region;
 import static dev.holdfast.browser.Pages.submit;
@@ -188,21 +189,18 @@ class ConsoleIT {
   }
 
   @Test
-  void previewOfRollBackShowsRuleThatAnOverrideLifts() {
+  void aRollbackThatTakesTheLastAddressNeedsAConfirmation() {
     String name = "token.eu.example.";
     try (Page page = open("endpoint/" + name);
         HoldfastClient client = cluster.client("ada")) {
       ExampleData data = new ExampleData(client);
       data.put(name, "TXT", "\"token\"");
       data.put(name, "192.0.2.8");
-      assertThat(region(page, "Answers now")).containsText("192.0.2.8");
+      assertThat(region(page, "Edits")).containsText("192.0.2.8");
       press(page, "Roll back");
-      assertThat(page.locator("dialog")).containsText("never-empty");
-      assertThat(page.locator("dialog .go")).hasCount(0);
-      page.getByLabel("Override ids").fill(Long.toString(data.grantOverride("never-empty", name)));
-      assertThat(page.locator("dialog .go")).hasText("Roll back");
+      assertThat(page.getByLabel("Warnings")).containsText(name + " would have no address left.");
       assertThat(page.locator("dialog .removed")).hasText("− A 60 192.0.2.8");
-      confirm(page, "Roll back");
+      confirmDespiteWarnings(page, "Roll back");
       assertThat(region(page, "Answers now")).not().containsText("192.0.2.8");
     }
   }
@@ -481,7 +479,7 @@ class ConsoleIT {
         }
         assertThat(concerns(page)).containsText("holdfast plan list --state sealed");
 
-        page.keyboard().press("3");
+        page.keyboard().press("4");
         assertThat(page.locator("main")).containsText("holdfast plan list --limit");
       } finally {
         waiting.forEach(plan -> client.plans().abandon(plan, "the test is over"));
@@ -528,7 +526,7 @@ class ConsoleIT {
         assertThat(region(name, "Edits")).containsText("192.0.2.77");
         press(name, "Roll back");
         assertThat(name.locator("dialog")).containsText("stay out of the answers: 192.0.2.3");
-        confirm(name, "Roll back");
+        confirmDespiteWarnings(name, "Roll back");
       }
       new ExampleData(client).reportBackends();
 

@@ -5,6 +5,7 @@ import static dev.holdfast.browser.Pages.DESKTOP;
 import static dev.holdfast.browser.Pages.SCREENSHOTS;
 import static dev.holdfast.browser.Pages.concerns;
 import static dev.holdfast.browser.Pages.confirm;
+import static dev.holdfast.browser.Pages.confirmDespiteWarnings;
 import static dev.holdfast.browser.Pages.inspect;
 import static dev.holdfast.browser.Pages.press;
 import static dev.holdfast.browser.Pages.region;
@@ -289,7 +290,8 @@ class IncidentPagesIT {
     assertThat(answer(WWW)).containsExactly(WRONG);
     confirm(page, "Roll back");
 
-    assertThat(page.locator(".notice .effect")).hasText(previewed);
+    assertThat(page.locator(".notice .effect"))
+        .hasText(previewed.replace("This changes 2 names at once.", "2 names changed."));
     assertThat(answer(WWW)).containsExactly(RIGHT);
     inspect(page, "plan-rolled-back");
     open("");
@@ -337,7 +339,7 @@ class IncidentPagesIT {
     press(page, "Roll back");
     assertThat(page.locator("dialog .added")).hasText("+ A 60 " + RIGHT);
 
-    page.getByLabel("Record sets").selectOption("TXT");
+    page.locator("dialog").getByLabel("Record sets").selectOption("TXT");
 
     assertThat(page.locator("dialog")).containsText(Pattern.compile("[Nn]othing"));
     assertThat(page.locator("dialog button")).hasText(new String[] {"Cancel"});
@@ -370,7 +372,7 @@ class IncidentPagesIT {
     assertThat(page.locator("dialog")).containsText("+ A 60 " + RIGHT);
     assertThat(page.locator("dialog")).not().containsText("+ A 60 " + SHAKY);
     inspect(page, "pool-restored");
-    confirm(page, "Roll back");
+    confirmDespiteWarnings(page, "Roll back");
 
     open("");
     assertThat(concerns(page)).containsText("1 name answers with fewer backends");

@@ -177,7 +177,7 @@ class NightIT {
   }
 
   private void lookAtEveryPage() {
-    page.keyboard().press("7");
+    page.keyboard().press("2");
     awaitQueries(page.locator("tbody tr").first());
     look("zones", "of %d in 1 h".formatted((NAMES + 1) * 4 / 5));
     assertThat(page.locator("tbody")).containsText("always on: never-empty, cname-alone");

@@ -75,6 +75,11 @@ final class Pages {
     assertThat(page.locator("dialog")).hasCount(0);
   }
 
+  static void confirmDespiteWarnings(Page page, String button) {
+    page.getByLabel("I have read").check();
+    confirm(page, button + " anyway");
+  }
+
   /// Fills in the reason and presses `button`.
   static void submit(Page page, String button) {
     Locator dialog = page.locator("dialog");

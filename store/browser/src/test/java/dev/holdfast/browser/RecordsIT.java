@@ -5,6 +5,7 @@ import static dev.holdfast.browser.ExampleData.HOSTILE;
 import static dev.holdfast.browser.Pages.REASON;
 import static dev.holdfast.browser.Pages.SCREENSHOTS;
 import static dev.holdfast.browser.Pages.confirm;
+import static dev.holdfast.browser.Pages.confirmDespiteWarnings;
 import static dev.holdfast.browser.Pages.inspectLayouts;
 import static dev.holdfast.browser.Pages.press;
 import static dev.holdfast.browser.Pages.region;
@@ -20,29 +21,50 @@ import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.RequestOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.mapping.NewZone;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.server.TestSource;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.EnableAccessRequest;
+import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.GrantedOverride;
+import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
+import dev.holdfast.v1.SignZoneRequest;
+import dev.holdfast.v1.Soa;
+import dev.holdfast.v1.UnfreezeRequest;
 import dev.holdfast.v1.VersionOffer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
 
 /// Goal: with access control on, an operator does a day's work on zones and records in the console,
 /// and nobody loses input, a routing policy or another person's change by it.
@@ -53,6 +75,9 @@ class RecordsIT {
 
   private static final String SHOWN = "eu.example.";
   private static final String WORK = "work.example.";
+
+  private static final Pattern OVERRIDE =
+      Pattern.compile("override|never-empty", Pattern.CASE_INSENSITIVE);
 
   @TempDir private static Path directory;
 
@@ -72,7 +97,10 @@ class RecordsIT {
     node =
         ProtectedNode.start(
             directory,
-            TestNodeFile.single().withTransfers().with("dns.notify", WORK + "=127.0.0.1:9"));
+            TestNodeFile.single()
+                .withSecret()
+                .withTransfers()
+                .with("dns.notify", WORK + "=127.0.0.1:9"));
     admin = node.admin();
     data = new ExampleData(admin);
     for (String zone : List.of(SHOWN, WORK)) {
@@ -166,6 +194,19 @@ class RecordsIT {
     return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
   }
 
+  private Locator notice() {
+    return page.locator(".notice");
+  }
+
+  /// Fills in the form that adds a value with one field, and opens its preview.
+  private void add(String name, String type, String label, String value) {
+    press(page, "Add a record");
+    field("Name").fill(name);
+    field("Type").selectOption(type);
+    field(label).fill(value);
+    press(page, "Preview");
+  }
+
   /// Waits until `focused` has the focus, types `text`, and presses `key`.
   private void type(Locator focused, String text, String key) {
     assertThat(focused).isFocused();
@@ -177,6 +218,12 @@ class RecordsIT {
     type(field("Reason"), reason, "Enter");
     assertThat(dialog()).hasCount(0);
     assertThat(page.locator(".notice")).isFocused();
+  }
+
+  private void acceptWarningByKeyboard() {
+    assertThat(dialog().getByLabel("I have read")).isFocused();
+    page.keyboard().press("Space");
+    page.keyboard().press("Tab");
   }
 
   /// Presses the Tab key until `target` has the focus, and then Enter.
@@ -230,9 +277,12 @@ class RecordsIT {
     type(field("Preference"), "10", "Tab");
     type(field("Mail server"), "Mail.keys.example", "Enter");
     assertThat(dialog().locator(".added")).hasText("+ MX 3600 10 Mail.keys.example.");
+    assertThat(field("Warnings")).containsText("mail.keys.example.");
+    acceptWarningByKeyboard();
     confirmByKeyboard("mail");
     assertThat(records("keys.example.")).contains("MX 3600 10 Mail.keys.example.");
 
+    data.put("mail.keys.example.", "192.0.2.25");
     tabTo(button("Edit keys.example. MX"));
     assertThat(field("Preference")).isFocused();
     page.keyboard().press("Control+a");
@@ -241,8 +291,9 @@ class RecordsIT {
     assertThat(row("MX")).containsText("20 Mail.keys.example.");
 
     tabTo(button("Delete keys.example. MX"));
+    acceptWarningByKeyboard();
     confirmByKeyboard("no mail");
-    assertThat(rows()).hasCount(1);
+    assertThat(row("MX")).hasCount(0);
     assertThat(live("keys.example.").getAuthor()).isEqualTo("ada");
     assertThat(live("keys.example.").getReason()).isEqualTo("no mail");
   }
@@ -251,7 +302,7 @@ class RecordsIT {
   void showsEachProblemAtItsFieldAndKeepsTheInputWhileThePageUpdates() {
     openWork("_xmpp");
     assertThat(region(page, "Records")).containsText("No record set matches");
-    press(page, "Add a record set");
+    press(page, "Add a record");
     field("Name").fill("_xmpp.elsewhere.");
     field("Type").selectOption("SRV");
     field("TTL").fill("soon");
@@ -276,12 +327,15 @@ class RecordsIT {
     page.waitForResponse("**/Status", () -> {});
     type(field("Port"), "69", "Enter");
     assertThat(dialog().locator(".added")).hasText("+ SRV 60 10 5 5269 chat.example.");
-    confirm(page, "Save");
+    confirm(page, "Add");
     assertThat(rows()).hasCount(1);
+    assertThat(notice()).containsText("1 name changed.");
 
-    press(page, "Roll back");
-    confirm(page, "Override and delete");
+    press(page, "Undo");
+    assertThat(rows()).hasCount(0);
     assertThat(records("_xmpp." + WORK)).isEmpty();
+    assertThat(live("_xmpp." + WORK).getReason()).isEqualTo("undo: " + REASON);
+    assertThat(overridesAt("_xmpp." + WORK)).isEmpty();
   }
 
   @Test
@@ -323,11 +377,9 @@ class RecordsIT {
     String name = "taken." + WORK;
     data.put(name, "192.0.2.1");
     openWork("taken");
-    press(page, "Add a record set");
-    field("Name").fill("taken");
-    field("IPv4 address").fill("192.0.2.2");
-    press(page, "Preview");
-    assertThat(dialog()).containsText("already has a record set of type A");
+    data.put("taken-alias." + WORK, "CNAME", "one.example.");
+    add("taken-alias", "CNAME", "Target", "two.example.");
+    assertThat(dialog()).containsText("already has a record set of type CNAME");
     press(page, "Cancel");
 
     press(page, "Edit " + name);
@@ -371,7 +423,7 @@ class RecordsIT {
           route.resume();
         });
 
-    page.waitForResponse("**/RevokeOverride", () -> submit(page, "Override and delete"));
+    page.waitForResponse("**/RevokeOverride", () -> submit(page, "Delete"));
 
     assertThat(overridesAt(name)).isEmpty();
     assertThat(records(name)).containsExactly("A 60 192.0.2.2");
@@ -385,11 +437,11 @@ class RecordsIT {
     press(page, "Delete " + name);
     page.route("**/DeleteRecordSets", Route::abort, new Page.RouteOptions().setTimes(1));
 
-    submit(page, "Override and delete");
+    submit(page, "Delete");
     assertThat(dialog()).containsText("The change may have been made");
     assertThat(overridesAt(name)).isEmpty();
 
-    confirm(page, "Override and delete");
+    confirm(page, "Delete");
     assertThat(records(name)).isEmpty();
     assertThat(overridesAt(name)).isEmpty();
   }
@@ -407,6 +459,7 @@ class RecordsIT {
     field("TTL").fill("200");
     press(page, "Preview");
     assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("ttl-range");
+    inspectLayouts(page, "record-guard");
     guards.getSettingsBuilder().getTtlRangeBuilder().setMaxSeconds(300);
     admin.guards().set(guards.build());
 
@@ -417,25 +470,461 @@ class RecordsIT {
   }
 
   @Test
-  void offersTheOverrideOfAGuardAndThenTheRollback() {
-    String name = "guarded." + WORK;
-    data.put(name, "192.0.2.1");
-    openWork("guarded");
-    press(page, "Delete " + name);
-    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("never-empty");
-    assertThat(dialog().locator(".go")).hasCount(0);
-    inspectLayouts(page, "record-guard");
+  void takesTheIdOfAnOverrideThatSomebodyElseHasGranted() {
+    String name = "granted." + WORK;
+    SetGuardsRequest.Builder guards = SetGuardsRequest.newBuilder().setZone(WORK).setEndpoint(name);
+    guards.getSettingsBuilder().getTtlRangeBuilder().setMaxSeconds(100);
+    admin.guards().set(guards.build());
+    openWork("granted");
+    add("granted", "A", "IPv4 address", "192.0.2.1");
+    assertThat(dialog().locator(".risky")).hasText("Override and add");
 
+    field("Override ids").fill(Long.toString(data.grantOverride("ttl-range", name)));
+    assertThat(dialog().locator(".go")).hasText("Add");
+    confirm(page, "Add");
+
+    assertThat(records(name)).containsExactly("A 300 192.0.2.1");
+  }
+
+  @Test
+  void deletesAnUnusedHostInOneStepAndRollsThatBack() throws Exception {
+    String name = "unused." + WORK;
+    data.put(name, "192.0.2.1");
+    SimpleResolver resolver =
+        new SimpleResolver(
+            new InetSocketAddress(
+                InetAddress.getLoopbackAddress(),
+                node.cluster().leader().config().self().dns().port()));
+    resolver.setTCP(true);
+    resolver.setTimeout(TestTimeouts.WAIT);
+    for (int i = 0; i < 3; i++) {
+      resolver.send(Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN)));
+    }
+    openWork("unused");
+    press(page, "Delete " + name);
+    assertThat(dialog()).containsText("No record in the store points to it");
+    assertThat(dialog()).containsText("It got 3 queries in the last");
     assertThat(dialog().locator(".removed")).hasText("− A 60 192.0.2.1");
-    assertThat(records(name)).isNotEmpty();
+    assertThat(dialog()).not().containsText(OVERRIDE);
     assertThat(overridesAt(name)).isEmpty();
-    confirm(page, "Override and delete");
+    inspectLayouts(page, "delete-unused");
+
+    confirmByKeyboard("the host is gone");
     assertThat(rows()).hasCount(0);
+    assertThat(notice()).not().containsText(OVERRIDE);
     assertThat(overridesAt(name)).isEmpty();
 
     press(page, "Roll back");
     confirm(page, "Roll back");
     assertThat(rows()).containsText("192.0.2.1");
+  }
+
+  @Test
+  void thePageOfANameEditsItAndShowsWhatPointsToItBeforeItsDeletion() {
+    String name = "smtp." + WORK;
+    data.put(name, "192.0.2.25");
+    data.put("post." + WORK, "MX", "10 " + name);
+    data.put("webmail." + WORK, "CNAME", name);
+    open(ada, "endpoint/" + name);
+    press(page, "Edit " + name);
+    field("TTL").fill("1h");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(rows()).containsText("3600");
+    inspectLayouts(page, "name");
+
+    // A slow node is one whose responses wait here.
+    List<Route> held = new CopyOnWriteArrayList<>();
+    page.route("**/{PreviewAction,ReadTraffic}", held::add);
+    press(page, "Delete the name");
+    assertThat(dialog()).containsText("The node is searching");
+    page.waitForCondition(() -> !held.isEmpty());
+    page.route("**/PreviewAction", Route::resume);
+    held.removeFirst().resume();
+    assertThat(dialog()).containsText("Searching for its recent queries");
+    page.waitForCondition(() -> !held.isEmpty());
+    held.removeFirst().resume();
+
+    assertThat(field("What depends on it")).containsText("It got no queries");
+    assertThat(field("What depends on it").locator("li"))
+        .hasText(new String[] {"post.work.example. MX", "webmail.work.example. CNAME"});
+    assertThat(field("Warnings")).containsText("post.work.example.");
+    assertThat(dialog()).not().containsText(OVERRIDE);
+    inspectLayouts(page, "delete-needed");
+    dialog()
+        .screenshot(
+            new Locator.ScreenshotOptions().setPath(SCREENSHOTS.resolve("console-delete.png")));
+    confirmDespiteWarnings(page, "Delete");
+    assertThat(records(name)).isEmpty();
+  }
+
+  @Test
+  void aDeletionThatARoleDoesNotCoverIsRefusedInPlainWords() {
+    String name = "api.lab." + WORK;
+    data.put(name, "192.0.2.1");
+    data.put("portal." + WORK, "CNAME", name);
+    grant("lea", AccessRole.ACCESS_ROLE_READER, AccessScope.newBuilder().setStore(true));
+    grant(
+        "lea", AccessRole.ACCESS_ROLE_OPERATOR, AccessScope.newBuilder().setSuffix("lab." + WORK));
+    open(node.token("lea"), "endpoint/" + name);
+
+    press(page, "Delete the name");
+
+    assertThat(dialog().getByRole(AriaRole.ALERT))
+        .containsText("portal.work.example. and you lack the role operator");
+    assertThat(dialog()).not().containsText(OVERRIDE);
+    assertThat(dialog().getByRole(AriaRole.BUTTON)).hasText(new String[] {"Cancel"});
+  }
+
+  @Test
+  void writesDespiteAWarningOnlyAfterItsConfirmation() {
+    String name = "pasted." + WORK;
+    data.put(name, "192.0.2.1");
+    openWork("pasted");
+    for (String pasted :
+        List.of(" v=spf1 mx -all", "“v=spf1 mx -all”", "v=DKIM1; p=QUJD\" \"REVG", "CORP\\tom")) {
+      add("pasted", "TXT", "Text", pasted);
+      assertThat(field("Warnings")).containsText(name);
+      press(page, "Cancel");
+    }
+    add("pasted", "TXT", "Text", " v=spf1 mx -all");
+    inspectLayouts(page, "record-warning");
+    submit(page, "Add anyway");
+    assertThat(dialog().locator("[name=confirmed]:invalid")).isFocused();
+    assertThat(records(name)).hasSize(1);
+    confirmDespiteWarnings(page, "Add");
+    assertThat(records(name)).contains("TXT 300 \" v=spf1 mx -all\"");
+
+    press(page, "Edit " + name + " TXT");
+    field("Text").fill("v=spf1 mx -all");
+    press(page, "Preview");
+    confirm(page, "Save");
+    press(page, "Roll back");
+    confirmDespiteWarnings(page, "Roll back");
+    assertThat(records(name)).contains("TXT 300 \" v=spf1 mx -all\"");
+
+    data.put("pasted-link." + WORK, "CNAME", name);
+    page.navigate(
+        node.console()
+            + "#/plan/"
+            + admin
+                .plans()
+                .submit(
+                    "a typo",
+                    () ->
+                        List.of(
+                            PlannedEndpoint.newBuilder()
+                                .setName("pasted-link." + WORK)
+                                .addRecordSets(
+                                    RecordSet.newBuilder()
+                                        .setType("CNAME")
+                                        .setTtlSeconds(60)
+                                        .addValues("192.0.2.1."))
+                                .build()))
+                .getGeneration());
+    press(page, "Enact");
+    confirmDespiteWarnings(page, "Enact");
+    assertThat(records("pasted-link." + WORK)).containsExactly("CNAME 60 192.0.2.1.");
+  }
+
+  private static void putTexts(String name, String... values) {
+    admin
+        .recordSets()
+        .put(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(
+                    RecordSet.newBuilder()
+                        .setName(name)
+                        .setType("TXT")
+                        .setTtlSeconds(60)
+                        .addAllValues(List.of(values)))
+                .build());
+  }
+
+  @Test
+  void addsAndRemovesOneValueAndKeepsThoseOfOtherWriters() {
+    String name = "verify." + WORK;
+    String spf = "\"v=spf1 mx -all\"";
+    putTexts(name, spf);
+    openWork("verify");
+    add("verify", "TXT", "Text", "site=1");
+    assertThat(dialog().locator(".added, .removed")).hasText(new String[] {"+ TXT 60 \"site=1\""});
+    inspectLayouts(page, "value-add");
+    putTexts(name, spf, "other=2");
+    confirm(page, "Add");
+    assertThat(records(name))
+        .containsExactlyInAnyOrder("TXT 60 " + spf, "TXT 60 \"site=1\"", "TXT 60 \"other=2\"");
+
+    add("verify", "TXT", "Text", "site=1");
+    assertThat(dialog()).containsText("already has this value");
+    press(page, "Cancel");
+
+    press(page, "Remove \"site=1\"");
+    assertThat(dialog().locator(".added, .removed")).hasText(new String[] {"− TXT 60 \"site=1\""});
+    putTexts(name, spf, "site=1", "other=3");
+    confirm(page, "Remove");
+    assertThat(records(name)).containsExactlyInAnyOrder("TXT 60 " + spf, "TXT 60 \"other=3\"");
+  }
+
+  @Test
+  void aRepeatedAdditionAsksAgainIfItHasANewWarning() {
+    String name = "policies." + WORK;
+    openWork("policies");
+    add("policies", "TXT", "Text", "v=spf1 mx -all");
+    assertThat(dialog().locator(".added")).hasCount(1);
+    putTexts(name, "\"v=spf1 -all\"");
+
+    submit(page, "Add");
+
+    assertThat(field("Warnings")).containsText("SPF");
+    assertThat(records(name)).hasSize(1);
+  }
+
+  @Test
+  void neitherAnUndoNorARollbackSilentlyUndoesALaterEdit() {
+    String name = "later." + WORK;
+    openWork("later");
+    add("later", "A", "IPv4 address", "192.0.2.1");
+    confirm(page, "Add");
+    data.put(name, "192.0.2.2");
+    press(page, "Undo");
+    assertThat(dialog().getByLabel("Live now")).containsText("192.0.2.2");
+    press(page, "Cancel");
+
+    press(page, "Edit " + name);
+    field("IPv4 address").fill("192.0.2.3");
+    press(page, "Preview");
+    confirm(page, "Save");
+    data.put(name, "192.0.2.4");
+    press(page, "Roll back");
+    assertThat(dialog().getByLabel("You saved")).containsText("192.0.2.3");
+    assertThat(dialog().getByLabel("Live now")).containsText("192.0.2.4");
+    assertThat(field("Warnings")).containsText("later edit of %s by admin".formatted(name));
+    inspectLayouts(page, "rollback-conflict");
+
+    // This edit comes while the dialog is open.
+    data.put(name, "192.0.2.5");
+    dialog().getByLabel("I have read").check();
+    submit(page, "Roll back anyway");
+    assertThat(dialog().getByLabel("Live now")).containsText("192.0.2.5");
+    assertThat(dialog().getByLabel("I have read")).not().isChecked();
+    assertThat(records(name)).containsExactly("A 60 192.0.2.5");
+    confirmDespiteWarnings(page, "Roll back");
+    assertThat(records(name)).containsExactly("A 60 192.0.2.2");
+  }
+
+  @Test
+  void changesSeveralRowsInOneTransaction() {
+    List<String> names =
+        Stream.of("a", "b", "c", "d").map(it -> "rack-" + it + "." + WORK).toList();
+    names.forEach(name -> data.put(name, "192.0.2.1"));
+    openWork("rack");
+    press(page, "Select all");
+    page.getByLabel("Select rack-d").uncheck();
+    inspectLayouts(page, "selection");
+    press(page, "Edit selected");
+    field("TTL of all").fill("1h");
+    Locator second = field(names.get(1) + " A").getByLabel("IPv4 address");
+    second.fill("192.0.2");
+    field(names.get(2) + " A").getByLabel("Delete").check();
+    press(page, "Preview");
+    assertThat(second).hasAccessibleDescription(Pattern.compile("not an IPv4 address"));
+    inspectLayouts(page, "bulk-form");
+    second.fill("192.0.2.2");
+    press(page, "Preview");
+    assertThat(dialog()).containsText("This changes 3 names at once");
+    inspectLayouts(page, "bulk-preview");
+
+    data.put(names.get(0), "192.0.2.9");
+    submit(page, "Save");
+    assertThat(dialog().getByLabel("Live now")).containsText("192.0.2.9");
+    assertThat(records(names.get(1))).containsExactly("A 60 192.0.2.1");
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(names.stream().map(RecordsIT::records))
+        .containsExactly(
+            List.of("A 3600 192.0.2.1"),
+            List.of("A 3600 192.0.2.2"),
+            List.of(),
+            List.of("A 60 192.0.2.1"));
+    assertThat(names.stream().limit(3).map(name -> live(name).getRevision()).distinct()).hasSize(1);
+
+    data.put(names.get(0), "192.0.2.10");
+    press(page, "Roll back");
+    assertThat(dialog()).containsText("This rollback leaves the name as it is");
+    confirm(page, "Roll back");
+    assertThat(rows().locator("[data-label=value]"))
+        .hasText(new String[] {"192.0.2.10", "192.0.2.1", "192.0.2.1", "192.0.2.1"});
+
+    press(page, "Select all");
+    press(page, "Delete selected");
+    confirm(page, "Delete");
+    assertThat(notice()).containsText("4 names changed.");
+    assertThat(rows()).hasCount(0);
+  }
+
+  private static Soa soa(String zone) {
+    return admin.zones().find(zone).orElseThrow().getSoa();
+  }
+
+  @Test
+  void editsTheSoaAndKeepsAFieldThatAColleagueHasChanged() {
+    String zone = "soa.example.";
+    admin.zones().create(NewZone.request(zone, List.of("ns1.example."), 3600).build());
+    open(ada, "zone/" + zone);
+    press(page, "Edit the SOA");
+    field("Mailbox").fill("dns.team@bücher.example");
+    field("Negative TTL").fill("soon");
+    press(page, "Preview");
+    assertThat(field("Negative TTL")).hasAccessibleDescription(Pattern.compile("not a duration"));
+    inspectLayouts(page, "soa-form");
+    field("Negative TTL").fill("1h");
+    press(page, "Preview");
+    assertThat(dialog().locator(".added")).containsText("negative TTL 3600");
+    inspectLayouts(page, "soa-preview");
+
+    admin
+        .zones()
+        .importPlan(
+            ImportZoneRequest.newBuilder()
+                .setZone(zone)
+                .setSoa(soa(zone).toBuilder().setRetrySeconds(777))
+                .addEndpoints(SoaMessages.placeholder(zone))
+                .build());
+    Soa colleagues = soa(zone);
+    submit(page, "Save");
+    assertThat(field("Retry")).hasValue("777");
+    assertThat(soa(zone)).isEqualTo(colleagues);
+    press(page, "Preview");
+    confirm(page, "Save");
+    assertThat(soa(zone))
+        .isEqualTo(
+            colleagues.toBuilder()
+                .setMinimumSeconds(3600)
+                .setResponsibleMailbox("dns\\.team.xn--bcher-kva.example.")
+                .build());
+
+    press(page, "Roll back");
+    confirm(page, "Save");
+    assertThat(soa(zone)).isEqualTo(colleagues);
+  }
+
+  @Test
+  void deletesAZoneOnlyAfterItsNameIsTyped() {
+    String zone = "closed.example.";
+    admin.zones().create(NewZone.request(zone, List.of("ns1.example."), 3600).build());
+    data.put("www." + zone, "192.0.2.1");
+    data.put("token." + zone, "TXT", "1");
+    admin
+        .freezes()
+        .freeze(
+            FreezeRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setReason("an audit"))
+                .setZone(zone)
+                .build());
+    open(ada, "zone/" + zone);
+    press(page, "Delete the zone");
+    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("an audit");
+    assertThat(field("Reason")).hasCount(0);
+    press(page, "Cancel");
+    admin.freezes().unfreeze(UnfreezeRequest.newBuilder().setZone(zone).build());
+    admin.signing().sign(SignZoneRequest.newBuilder().setZone(zone).build());
+
+    press(page, "Delete the zone");
+    assertThat(dialog()).containsText("its 3 names");
+    assertThat(dialog()).containsText("You may override signed-zone at");
+    assertThat(field("Names of the zone")).containsText("www.closed.example.A 60 192.0.2.1");
+    Locator typed = dialog().getByLabel("type the zone's name");
+    typed.fill("work.example");
+    submit(page, "Override and delete");
+    assertThat(typed).hasAccessibleDescription(Pattern.compile("Nothing was deleted"));
+    assertThat(admin.zones().find(zone)).isPresent();
+    inspectLayouts(page, "zone-delete");
+
+    typed.fill("Closed.example");
+    confirm(page, "Override and delete");
+    assertThat(admin.zones().find(zone)).isEmpty();
+    assertThat(overridesAt(zone)).isEmpty();
+    assertThat(notice()).containsText("The zone and its 3 names were deleted");
+    assertThat(page.getByRole(AriaRole.ALERT)).hasCount(0);
+  }
+
+  @Test
+  void anImportTakesItsZoneFromTheFilesNameAndAsksAboutItsWarnings() {
+    String file = "@ 60 SOA ns1.example. hostmaster 1 3600 600 604800 60\n@ 60 NS ns1.example.\n";
+    open(ada, "zones");
+    press(page, "Import a zone file");
+    field("Load a file")
+        .setInputFiles(
+            new FilePayload(
+                "db.named.example",
+                "text/plain",
+                (file + "@ 60 MX 10 192.0.2.25.\n").getBytes(StandardCharsets.UTF_8)));
+    assertThat(field("Text of the zone file")).not().isEmpty();
+    press(page, "Preview");
+    assertThat(dialog().locator("h2")).hasText("Import named.example.");
+    assertThat(field("Warnings")).containsText("192.0.2.25");
+    confirmDespiteWarnings(page, "Import");
+
+    notice().getByRole(AriaRole.LINK).click();
+    press(page, "Import");
+    field("Text of the zone file")
+        .fill(file + "@ 60 MX 10 192.0.2.25.\na 60 A 192.0.2.1\nb 60 A 192.0.2.1\n");
+    press(page, "Preview");
+    confirm(page, "Import");
+    page.navigate(node.console() + "#/plan/" + live("a.named.example.").getGeneration());
+    press(page, "Roll back");
+    assertThat(dialog().getByRole(AriaRole.ALERT).locator("p, li"))
+        .hasText(new Pattern[] {Pattern.compile("only created names")});
+  }
+
+  @Test
+  void takesUnicodeNamesAndShowsThemBesideTheirALabels() {
+    String zone = "xn--bcher-kva.example.";
+    open(ada, "zones");
+    press(page, "Create a zone");
+    field("Name of the zone").fill("Bücher.example");
+    field("Name servers").fill("ns.straße.example");
+    field("TTL (optional)").fill("1h");
+    press(page, "Preview");
+    assertThat(dialog()).containsText("NS 3600 ns.xn--strae-oqa.example. ns.straße.example.");
+    confirm(page, "Create");
+    page.getByLabel("Part of the name").fill("üch");
+    assertThat(page.locator("[data-label=zone]")).hasText(new String[] {zone + " bücher.example."});
+
+    page.navigate(node.console() + "#/zone/bücher.example");
+    assertThat(page.locator("h1")).hasText(zone + " bücher.example.");
+    add("Café", "CNAME", "Target", "münchen.example");
+    confirm(page, "Add");
+    assertThat(records("xn--caf-dma." + zone)).containsExactly("CNAME 300 xn--mnchen-3ya.example.");
+    add("text", "TXT", "Text", "grüß xn--bcher-kva");
+    confirm(page, "Add");
+    assertThat(records("text." + zone))
+        .containsExactly("TXT 300 \"gr\\195\\188\\195\\159 xn--bcher-kva\"");
+
+    // This is "paypal" with a Cyrillic letter.
+    data.put("xn--pypal-4ve." + zone, "192.0.2.1");
+    press(page, "Search");
+    assertThat(row("xn--pypal-4ve")).hasCount(1);
+    assertThat(rows().locator("bdi"))
+        .hasText(
+            new String[] {
+              "bücher.example.",
+              "ns.straße.example.",
+              "text.bücher.example.",
+              "café.bücher.example.",
+              "münchen.example."
+            });
+    inspectLayouts(page, "unicode");
+    page.getByLabel("Part of the name").fill("AFÉ");
+    assertThat(rows()).hasText(new Pattern[] {Pattern.compile("café")});
+
+    page.navigate(node.console() + "#/endpoint/café.bücher.example");
+    assertThat(rows()).containsText("münchen.example.");
+    page.navigate(node.console() + "#/audit");
+    page.locator("input[name=name]").fill("café.bücher.example");
+    press(page, "Filter");
+    assertThat(page.locator("tbody tr")).hasText(new Pattern[] {Pattern.compile("xn--caf-dma")});
   }
 
   @Test
@@ -464,6 +953,17 @@ class RecordsIT {
     data.definePool(pool, "192.0.2.1", "192.0.2.2");
     data.putVariants(near);
     openWork("policy");
+
+    add("policy-pool", "A", "IPv4 address", "192.0.2.9");
+    assertThat(dialog().getByRole(AriaRole.ALERT))
+        .containsText("pools. Edit their members in the plan file");
+    press(page, "Cancel");
+    add("policy-near", "A", "IPv4 address", "192.0.2.9");
+    assertThat(dialog().getByRole(AriaRole.ALERT))
+        .containsText("Edit the variants in the plan file");
+    assertThat(field("Reason")).hasCount(0);
+    press(page, "Cancel");
+    assertThat(button("Remove 192")).hasCount(0);
 
     press(page, "Edit " + near);
     field("IPv4 address").fill("192.0.2.6");
@@ -517,7 +1017,7 @@ class RecordsIT {
   void textInValuesAndReasonsStaysText() {
     String text = HOSTILE + "; \"quoted\" " + "k".repeat(300);
     openWork("hostile");
-    press(page, "Add a record set");
+    press(page, "Add a record");
     field("Name").fill("hostile");
     field("Type").selectOption("TXT");
     field("Text").fill(text);
@@ -583,11 +1083,15 @@ class RecordsIT {
     press(page, "Import");
     field("Text of the zone file").fill(exported.replace("A 192.0.2.30", "TXT gone"));
     press(page, "Preview");
-    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("never-empty");
+    assertThat(field("Warnings")).containsText("www.moved.example.");
+    assertThat(dialog()).not().containsText(OVERRIDE);
     assertThat(dialog().locator(".removed")).hasText("− A 300 192.0.2.30");
     assertThat(overridesAt("www.moved.example.")).isEmpty();
     inspectLayouts(page, "import-preview");
-    confirm(page, "Override and import");
+    confirmDespiteWarnings(page, "Import");
+    assertThat(notice()).containsText("1 name changed.");
+    assertThat(live("moved.example.").getGeneration())
+        .isLessThan(live("www.moved.example.").getGeneration());
     assertThat(row("gone")).hasCount(1);
     press(page, "Roll back");
     confirm(page, "Roll back");
@@ -598,6 +1102,15 @@ class RecordsIT {
     Locator changes = region(page, "Recent changes");
     assertThat(changes).containsText("plan ");
     assertThat(changes).not().containsText("undefined");
+    assertThat(
+            changes
+                .locator(
+                    "tr",
+                    new Locator.LocatorOptions()
+                        .setHasText(Pattern.compile("plan \\d+ with 1 name")))
+                .first()
+                .locator("[data-label=subject]"))
+        .hasText("www.moved.example.");
     changes
         .locator("[data-label=change]")
         .filter(new Locator.FilterOptions().setHasText(Pattern.compile("^plan \\d+$")))
@@ -675,6 +1188,7 @@ class RecordsIT {
     open(rita, "zone/" + SHOWN);
     assertThat(row("shop.eu.example.")).containsText("manual change");
     assertThat(page.locator("main button")).hasText(new String[] {"Export", "Search"});
+    assertThat(region(page, "Records")).containsText("You cannot edit or delete these records");
 
     int status =
         page.request()
@@ -690,9 +1204,10 @@ class RecordsIT {
     assertThat(status).isEqualTo(403);
     assertThat(records("www.eu.example.")).containsExactly("A 60 192.0.2.80");
 
-    page.keyboard().press("7");
+    page.keyboard().press("2");
     assertThat(page.locator("h1")).hasText("Zones");
     assertThat(page.locator("tbody")).containsText(SHOWN);
+    assertThat(page.locator("[data-label='budget left']").first()).hasText("unlimited");
     assertThat(page.locator("main button")).hasCount(0);
   }
 
@@ -704,14 +1219,20 @@ class RecordsIT {
     assertThat(page.getByRole(AriaRole.ALERT)).hasCount(0);
     assertThat(button("Import")).hasCount(0);
 
-    press(page, "Add a record set");
+    press(page, "Add a record");
     field("Name").fill("other");
     field("IPv4 address").fill("192.0.2.2");
     press(page, "Preview");
     assertThat(field("Name")).hasAccessibleDescription(Pattern.compile("lack the role operator"));
     field("Name").fill("db.team");
     press(page, "Preview");
-    confirm(page, "Save");
+    confirm(page, "Add");
     assertThat(rows()).hasCount(2);
+
+    data.put("front." + WORK, "CNAME", "db.team." + WORK);
+    press(page, "Delete db.team");
+    assertThat(dialog().getByRole(AriaRole.ALERT)).isVisible();
+    assertThat(dialog()).not().containsText("front");
+    assertThat(field("Reason")).hasCount(0);
   }
 }

@@ -45,6 +45,12 @@ record ConsoleFile(String contentType, byte[] octets) {
           "record-rows.js",
           "record-editor.js",
           "record-changes.js",
+          "live-name.js",
+          "rollback.js",
+          "deletion.js",
+          "bulk-edit.js",
+          "zone-changes.js",
+          "unicode.js",
           "traffic.js",
           "timeline.js");
 

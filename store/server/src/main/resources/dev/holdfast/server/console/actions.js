@@ -2,7 +2,7 @@
 import { ApiError, call, change } from './api.js';
 import { offer } from './dialog.js';
 import { changesNothing, effect } from './effect.js';
-import { previewPastGuards } from './override.js';
+import { explicit, previewPastGuards } from './override.js';
 import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
 
 const { div, input, label, option, p, select } = tags;
@@ -86,10 +86,13 @@ const rollBackFields = (request, isGuarded, types = []) => [
   label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !request.leaveUnfrozen }), ' Also freeze the restored names against all plans'),
 ];
 
-const write = (title, method, firstSet) => ({
+const write = (title, method, setsOf) => ({
   title,
   method,
-  subject: request => `${firstSet(request).name} ${firstSet(request).type}`,
+  subject: request => {
+    const sets = setsOf(request);
+    return sets.length > 1 ? counted(sets.length, 'record set') : [sets[0].name, sets[0].type].filter(Boolean).join(' ');
+  },
   fields: overrideField,
   chosen: chosenOverrides,
 });
@@ -104,13 +107,13 @@ const ACTIONS = {
   freeze: { title: 'Freeze', method: 'FreezeService/Freeze', subject: ({ endpoints }) => endpoints[0] },
   unfreeze: { title: 'Unfreeze', method: 'FreezeService/Unfreeze', subject: ({ endpoints }) => endpoints[0] },
   giveBack: { title: 'Give back', method: 'RecordSetService/GiveBack', subject: ({ names }) => `${names[0]} to its plan files` },
-  put: write('Save', 'RecordSetService/PutRecordSets', ({ recordSets }) => recordSets[0]),
-  delete: write('Delete', 'RecordSetService/DeleteRecordSets', ({ keys }) => keys[0]),
-  transact: write('Save', 'RecordSetService/Transact', ({ then }) => then.put[0]),
+  put: write('Save', 'RecordSetService/PutRecordSets', ({ recordSets }) => recordSets),
+  delete: write('Delete', 'RecordSetService/DeleteRecordSets', ({ keys }) => keys),
+  transact: write('Save', 'RecordSetService/Transact', ({ then }) => [...then.put, ...then.delete]),
   rollBack: {
     title: 'Roll back',
     method: 'PlanService/RollBack',
-    subject: ({ allOfPlan, endpoints }) => (allOfPlan ? `plan ${allOfPlan}` : endpoints[0]),
+    subject: ({ allOfPlan, endpoints }) => (allOfPlan ? `plan ${allOfPlan}` : endpoints.length > 1 ? counted(endpoints.length, 'name') : endpoints[0]),
     fields: rollBackFields,
     chosen: form => ({ ...(form.type && { type: form.type.value }), ...chosenOverrides(form), leaveUnfrozen: !form.freeze.checked }),
   },
@@ -120,53 +123,69 @@ const lacksPrecondition = ({ refusals = [] }) => refusals.some(({ rule }) => rul
 
 const failsComparison = ({ header }) => (header.effect?.notes || []).some(({ kind }) => kind === 'EFFECT_KIND_COMPARISON_FAILS');
 
+const lostRace = () => new ApiError({ message: 'The name has changed in the meantime.', details: [{ refusals: [{ rule: 'precondition' }] }] });
+
 // A transaction whose comparison is false succeeds without a change. For the dialog, that is a lost compare-and-swap.
 async function send(method, request, reason) {
   const response = await change(method, request, reason);
   if (request.comparisons && !response.comparisonsHeld) {
-    throw new ApiError({ message: 'The name has changed in the meantime.', details: [{ refusals: [{ rule: 'precondition' }] }] });
+    throw lostRace();
   }
   return response;
 }
 
 // The dialog's step for an OperatorAction. All `extras` are optional:
-//   types         the record types of which a rollback can pick one
-//   intro         stands above the preview
-//   overtaken()   returns the next step if a compare-and-swap has lost
-//   back, undo    as in `confirmation`
+//   types           the record types of which a rollback can pick one
+//   intro, outro    stand above and below the preview
+//   warnings        need a confirmation, beside those of the node
+//   deleted         as in `previewPastGuards`
+//   isOvertaken()   takes the place of a compare-and-swap for a request that has none, and is asked right before the change
+//   overtaken()     returns the next step if a compare-and-swap has lost
+// All others, such as `title`, `back` and `undo`, become parts of the step, as in `confirmation`.
 export async function prepare(action, extras = {}) {
-  const { types, intro, overtaken, back, undo } = extras;
+  const { types, intro, outro, warnings: own = [], deleted, isOvertaken, overtaken, ...parts } = extras;
   const [[name, request]] = Object.entries(action);
   const { title, method, subject, more, fields, chosen } = ACTIONS[name];
   const {
     tried,
     notice,
     overrides,
+    warnings,
     send: sendPastGuards,
-  } = await previewPastGuards(assumedOverride => call('OverviewService/PreviewAction', { action, assumedOverride }), { mayOverride: Boolean(chosen) });
+  } = await previewPastGuards(assumedOverride => call('OverviewService/PreviewAction', { action, assumedOverride }), { mayOverride: Boolean(chosen), deleted });
   if (overtaken && (lacksPrecondition(tried) || failsComparison(tried))) {
     return overtaken();
   }
   const again = changes => prepare({ [name]: { ...request, ...changes } }, extras);
   const naming = ids => (ids.length > 0 ? { ...request, overrideIds: [...(request.overrideIds || []), ...ids] } : request);
+  // After an attempt whose outcome is unknown, the change that `isOvertaken` finds may be that attempt itself.
+  let mayBeMade = false;
+  const run = async reason => {
+    if (!mayBeMade && (await isOvertaken?.())) {
+      throw lostRace();
+    }
+    return sendPastGuards(reason, ids => send(method, naming(ids), reason)).catch(error => {
+      mayBeMade ||= error.mayBeMade;
+      throw error;
+    });
+  };
   return {
     title,
     subject: subject(request),
-    preview: [intro, notice, sendPastGuards && [effect(tried.header), await more?.(tried, request)]],
+    preview: [intro, notice, sendPastGuards && [effect(tried.header), await more?.(tried, request), outro]],
     overrides,
-    run: sendPastGuards && !changesNothing(tried.header) && (reason => sendPastGuards(reason, ids => send(method, naming(ids), reason))),
-    fields: fields?.(request, Boolean(overrides || tried.refusals?.some(({ neededOverride }) => neededOverride)), types),
+    warnings: sendPastGuards && [...own, ...(tried.header.recordWarnings || []).map(({ text }) => text), ...warnings],
+    run: sendPastGuards && !changesNothing(tried.header) && run,
+    fields: fields?.(request, Boolean(overrides || explicit(tried.refusals).some(({ neededOverride }) => neededOverride)), types),
     revise: chosen && (form => again(chosen(form))),
     recover: error => lacksPrecondition(error) && overtaken?.(),
-    back,
-    undo,
+    ...parts,
   };
 }
 
 const titleOf = action => ACTIONS[Object.keys(action)[0]].title;
 
-// `types` are the record types of which a rollback can pick one.
-export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(`${text} …`, () => prepare(action, { types }), set);
+export const actionButton = (action, set, { text = titleOf(action) } = {}) => offer(`${text} …`, () => prepare(action), set);
 
 // A concern can have several drains, whose buttons then carry their numbers.
 export const actionButtons = (actions = [], set) =>

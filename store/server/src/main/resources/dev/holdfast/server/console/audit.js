@@ -1,5 +1,5 @@
 // The audit log, from the journal: search by words, name and time, and follow new entries. The address holds the search.
-import { absolute, chosenSpan, field, filterForm, filters, setFilters, spanFields } from './filters.js';
+import { absolute, chosenSpan, filterForm, filters, nameField, setFilters, spanFields } from './filters.js';
 import {
   author,
   changedNames,
@@ -67,6 +67,6 @@ export const view = ({ text = '', search, typed, journal, error }) =>
       { role: 'search', onSubmit: event => event.preventDefault() },
       label({}, 'Search ', input({ type: 'search', value: text, onInput: event => typed(event.target.value) })),
     ),
-    filterForm('Filter', search, field('Name', 'name'), spanFields()),
+    filterForm('Filter', search, nameField('Name', 'name'), spanFields()),
     journalTable(journal, error, 'Audit', ['when', 'principal', 'command', 'subject', 'reason', 'result'], entry => [row(entry)], 'No entry'),
   );

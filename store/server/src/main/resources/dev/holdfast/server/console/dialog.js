@@ -1,35 +1,83 @@
 // The dialog of a change: its form, the preview of what would change, and the reason.
 import { effect } from './effect.js';
+import { capitalized } from './fields.js';
 import { clock, problem, tags } from './parts.js';
+import { readable } from './unicode.js';
 
-const { button, dialog, div, form, h2, input, label, strong } = tags;
+const { button, dialog, div, form, h2, input, label, li, p, strong, ul } = tags;
+
+const MAX_REASON = 500;
+
+// A preview that takes longer opens its dialog with a note, so that the click visibly has an effect.
+const NOTE_AFTER = 500;
+
+async function open(title, prepare, set) {
+  const own = ++requests;
+  const waiting = { title, preview: p({ role: 'status' }, 'The node is searching for what this would change.') };
+  const timer = setTimeout(() => own === requests && set({ action: waiting }), NOTE_AFTER);
+  const action = await (async () => prepare())().catch(error => ({ title: 'There is no preview', preview: problem(error) }));
+  clearTimeout(timer);
+  if (own === requests) {
+    set({ action });
+    focusStep();
+  }
+}
 
 // A button that opens the dialog for the action that `prepare` returns. `set` changes the data of the view.
 export const offer = (text, prepare, set, attributes = {}) =>
-  button(
-    {
-      type: 'button',
-      key: text,
-      ...attributes,
-      onClick: async () => {
-        try {
-          set({ action: await prepare() });
-          focusStep();
-        } catch (error) {
-          set({ action: { title: 'There is no preview', preview: problem(error) } });
-        }
-      },
-    },
-    text,
-  );
+  button({ type: 'button', key: text, ...attributes, onClick: () => open(attributes['aria-label'] || text.replace(' …', ''), prepare, set) }, text);
 
-const heading = ({ title, subject }) => (subject ? `${title} ${subject}` : title);
+const heading = ({ title, subject }) => readable(subject ? `${title} ${subject}` : title);
 
-function submitText({ title, next, overrides }) {
+function submitText({ title, next, overrides, warnings = [] }) {
   if (next) {
     return 'Preview';
   }
-  return overrides ? `Override and ${title.toLowerCase()}` : title;
+  return overrides ? `Override and ${title.toLowerCase()}` : warnings.length > 0 ? `${title} anyway` : title;
+}
+
+// Whether the person has already decided everything about this action. `confirmed` are the warnings that the person has accepted.
+const needsNoDialog = ({ isDecided, run, overrides, warnings = [] }, confirmed = []) =>
+  isDecided && run && !overrides && warnings.every(text => confirmed.includes(text));
+
+// Returns the `action` that has made the change with its `response`, or the `next` step if the person has to decide anew.
+async function carryOut(action, why, fields) {
+  try {
+    return { action, why, response: await action.run(why, fields) };
+  } catch (error) {
+    const next = await action.recover?.(error);
+    if (!next) {
+      throw error;
+    }
+    return needsNoDialog(next, action.warnings) ? carryOut(next, why, fields) : { next };
+  }
+}
+
+function announce(made, set, done) {
+  set({ notice: { ...made, undo: made.action.undo?.(made.response), done, at: Date.now() } });
+  // The button that opened the dialog may be gone with its row. From the outcome, the Tab key reaches the rollback.
+  document.querySelector('.notice')?.focus();
+  done();
+}
+
+// Returns the undo's dialog only if there is something to decide, or if it has failed.
+async function undoAtOnce(notice, set) {
+  set({ notice: { ...notice, isUndoing: true } });
+  let action;
+  try {
+    action = await notice.undo();
+    const made = needsNoDialog(action) ? await carryOut(action, `undo: ${notice.why}`.slice(0, MAX_REASON)) : { next: action };
+    if (made.next) {
+      set({ notice });
+    } else {
+      set({ action: null });
+      announce(made, set, notice.done);
+    }
+    return made.next;
+  } catch (error) {
+    set({ notice });
+    return { title: 'Undo', ...action, preview: [problem(error), action?.preview] };
+  }
 }
 
 // The button of a change can be far below the place of its result.
@@ -44,11 +92,35 @@ export const outcome = ({ notice, set }) =>
     { class: 'notice', role: 'status', tabindex: -1, key: notice.at, ref: reveal },
     div(
       { class: 'actions' },
-      strong({}, `Done at ${clock(notice.at)}: ${heading(notice.action)}`),
-      notice.undo && offer('Roll back …', notice.undo, set),
+      strong({}, `Done at ${clock(notice.at)}: `, heading(notice.action)),
+      notice.undo &&
+        (notice.action.undoesAtOnce
+          ? offer('Undo', () => undoAtOnce(notice, set), set, { disabled: notice.isUndoing })
+          : offer('Roll back …', notice.undo, set)),
       button({ class: 'plain', onClick: () => set({ notice: null }) }, 'Close'),
     ),
-    notice.action.result ? div({}, notice.action.result(notice.response)) : effect(notice.response.header),
+    notice.action.result ? div({}, notice.action.result(notice.response)) : effect(notice.response.header, { isDone: true }),
+  );
+
+// The box has the word "Warning" as its heading. A name at the start of a sentence keeps its case.
+const withoutLabel = text => text.replace(/^Warning: /, '').replace(/^[a-z]+ /, capitalized);
+
+// The key clears the box when the warnings change, because the person has not read the new ones.
+const warningBox = (warnings = [], asks) =>
+  warnings.length > 0 &&
+  div(
+    { class: 'warnings', role: 'group', 'aria-label': 'Warnings', key: warnings.join() },
+    strong({}, warnings.length === 1 ? 'Warning' : `${warnings.length} warnings`),
+    ul(
+      {},
+      warnings.map(text => li({}, withoutLabel(text))),
+    ),
+    asks &&
+      label(
+        { class: 'check' },
+        input({ type: 'checkbox', name: 'confirmed', required: true }),
+        ` I have read ${warnings.length === 1 ? 'this warning' : 'these warnings'}, and want to go on`,
+      ),
   );
 
 // Counts the requests of the dialog and its closings, so that only the answer to the last request is shown.
@@ -59,7 +131,7 @@ let reason = '';
 
 // Puts the cursor where the person has to go on.
 function focusStep() {
-  const candidates = ['[aria-invalid=true]', '[data-first]', '[name=reason]', 'input, button'];
+  const candidates = ['[aria-invalid=true]', '[data-first]', '[name=confirmed]', '[name=reason]', 'input, button'];
   candidates
     .map(selector => document.querySelector(`dialog :is(${selector})`))
     .find(Boolean)
@@ -74,9 +146,13 @@ function focusStep() {
 //   back()            returns the action before this one
 //   run(reason, fields)  makes the change
 //   overrides         true if `run` also grants an override
+//   warnings          the sentences that the person has to confirm before `run`
+//   isDestructive     true if its button is red even without an override or a warning
+//   isDecided         true if it repeats or undoes what the person has decided, so that `recover` and `undo` need not ask again
 //   recover(error)    returns the action with which to go on after `run` has failed, if there is one
 //   result(response)  replaces the effect as the outcome
 //   undo(response)    returns a function that prepares the rollback, if there is one
+//   undoesAtOnce      true if that rollback takes one click
 // An action without `next` and `run` is refused or would change nothing. `done` is called after the change.
 export function confirmation({ action, actionError, busy }, set, done = () => {}) {
   if (!action) {
@@ -107,25 +183,23 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
     );
     if (own === requests && (next.action || next.actionError)) {
       set({ ...next, busy: false });
+      if (next.action) {
+        // A confirmation counts only for the step in which it was given.
+        Object.assign(document.querySelector('dialog [name=confirmed]') || {}, { checked: false });
+      }
       focusStep();
     }
   };
   const run = async fields => {
     const own = requests;
-    let response;
-    try {
-      response = await action.run(reason.trim(), fields);
-    } catch (error) {
-      return (await action.recover?.(error)) || Promise.reject(error);
+    const made = await carryOut(action, reason.trim(), fields);
+    if (!made.next) {
+      if (own === requests) {
+        close();
+      }
+      announce(made, set, done);
     }
-    if (own === requests) {
-      close();
-    }
-    set({ notice: { action, response, undo: action.undo?.(response), at: Date.now() } });
-    // The button that opened the dialog may be gone with its row. From the outcome, the Tab key reaches the rollback.
-    document.querySelector('.notice')?.focus();
-    done();
-    return undefined;
+    return made.next;
   };
   const submit = event => {
     event.preventDefault();
@@ -143,6 +217,7 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
       h2({}, heading(action)),
       action.preview && div({ class: 'preview', tabindex: 0 }, action.preview),
       div({ onInput: action.revise && revise }, placesProblems ? action.fields(problems || {}) : action.fields),
+      warningBox(action.warnings, Boolean(action.run)),
       action.run &&
         label(
           {},
@@ -151,7 +226,7 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
             name: 'reason',
             class: 'long',
             required: true,
-            maxlength: 500,
+            maxlength: MAX_REASON,
             autocomplete: 'off',
             autofocus: true,
             value: reason,
@@ -163,7 +238,8 @@ export function confirmation({ action, actionError, busy }, set, done = () => {}
       !problems && problem(actionError),
       div(
         { class: 'actions' },
-        (action.run || action.next) && button({ class: action.overrides ? 'risky' : 'go', disabled: busy }, submitText(action)),
+        (action.run || action.next) &&
+          button({ class: action.overrides || action.isDestructive || action.warnings?.length > 0 ? 'risky' : 'go', disabled: busy }, submitText(action)),
         action.back && button({ type: 'button', disabled: busy, onClick: () => advance(async () => action.back()) }, 'Back'),
         button({ type: 'button', onClick: close }, 'Cancel'),
       ),

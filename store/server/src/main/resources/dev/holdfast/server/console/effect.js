@@ -1,13 +1,14 @@
 // Prints the effect of an action. The node computes it, in the same way for the preview and for the result.
 import { counted, cut, endpointLink, grid, tags } from './parts.js';
+import { readable } from './unicode.js';
 
 const { div, p } = tags;
 
 export const changesNothing = header => (header?.effect?.notes || []).some(({ kind }) => kind === 'EFFECT_KIND_NOTHING_CHANGES');
 
 function recordSet({ type, removed = [], added = [], omittedCount, ttlSecondsBefore: before, ttlSecondsAfter: after, definitionBefore, definitionAfter }) {
-  const minus = text => div({ class: 'removed' }, `− ${type} ${text}`);
-  const plus = text => div({ class: 'added' }, `+ ${type} ${text}`);
+  const minus = text => div({ class: 'removed' }, readable(`− ${type} ${text}`));
+  const plus = text => div({ class: 'added' }, readable(`+ ${type} ${text}`));
   return [
     removed.map(value => minus(`${before} ${value}`)),
     definitionBefore && minus(definitionBefore),
@@ -24,13 +25,14 @@ const row = ({ name, recordSets = [], omittedCount }) => [
 ];
 
 // From the header of a response. The notes stand above the names, so that a long table does not hide them.
-export const effect = ({ warnings = [], effect: { changedCount = 0, names = [], notes = [] } = {} } = {}) =>
+// Before a change, the dialog shows the warnings of the record checks itself, beside their confirmation.
+export const effect = ({ warnings = [], recordWarnings = [], effect: { changedCount = 0, names = [], notes = [] } = {} } = {}, { isDone } = {}) =>
   div(
     { class: 'effect' },
-    warnings.map(text => p({ class: 'problem' }, text)),
+    warnings.filter(text => isDone || !recordWarnings.some(one => one.text === text)).map(text => p({ class: 'problem' }, text)),
     notes.map(({ text, warning }) => p({ class: warning && 'problem' }, text)),
     names.length > 0 && [
-      p({}, `This changes ${counted(changedCount, 'name')} at once.`),
+      p({}, isDone ? `${counted(changedCount, 'name')} changed.` : `This changes ${counted(changedCount, 'name')}${changedCount > 1 ? ' at once' : ''}.`),
       grid('Changes of names', ['name', 'change'], names.map(row)),
       cut(changedCount > names.length, `The first ${names.length} are shown.`),
     ],

@@ -1,6 +1,7 @@
 // One name: why it answers as it does, what each node answers, its past, guards and freezes. Without a name: a search.
 import { actionButton } from './actions.js';
-import { call, LOCAL, stream, unlessMissing } from './api.js';
+import { call, LOCAL, readForm, stream, unlessMissing } from './api.js';
+import { deleteStep } from './deletion.js';
 import { confirmation, offer, outcome } from './dialog.js';
 import { explanation, isHeldAgainstPlans, readExplanation } from './explanation.js';
 import { filters } from './filters.js';
@@ -8,7 +9,10 @@ import { editList, followHistory, historyList, readEdits } from './history.js';
 import { override } from './override.js';
 import { badge, generationLink, grid, loaded, part, records, tags, when, zoneAddress } from './parts.js';
 import { poll } from './polling.js';
+import { addStep } from './record-changes.js';
+import { recordTable } from './record-rows.js';
 import { recordList, startRecords } from './records.js';
+import { readable } from './unicode.js';
 
 const { a, div, h1, p, section } = tags;
 
@@ -38,6 +42,7 @@ function startOne(name, set) {
   const load = () => Object.values(polls).forEach(one => one.refresh());
   set({ name, set, load, explain, searchHistory });
   explain();
+  keep('own', polled(readRecords));
   keep('rules', polled(readRules));
   keep('edits', polled(readEdits));
   searchHistory();
@@ -52,6 +57,14 @@ function startOne(name, set) {
     Object.values(polls).forEach(one => one.stop());
     stopWatch();
   };
+}
+
+async function readRecords(name) {
+  const [{ endpoints = [], details }, { changeable }] = await Promise.all([
+    call('RecordSetService/ListRecordSets', { selection: { names: [name] }, withDetails: true, read: LOCAL }),
+    readForm('controls', { names: [name] }),
+  ]);
+  return { entries: endpoints.map((endpoint, i) => ({ endpoint, details: details[i] })), changeable };
 }
 
 async function readRules(name) {
@@ -83,7 +96,7 @@ async function answer(name, client, node, own) {
 export const view = (data, user) => (data.name ? viewOne(data, user) : viewSearch(data));
 
 const viewSearch = data =>
-  div({}, h1({}, 'Names'), outcome(data), section({ 'aria-label': 'Records' }, recordList(data)), confirmation(data, data.set, data.search));
+  div({}, h1({}, 'Names'), outcome(data), section({ 'aria-label': 'Records' }, recordList(data)), confirmation(data, data.set, data.afterChange));
 
 // What one client gets from a node, and by which rule.
 const forClient = (client, { place, hasPlaces, answers = [] }) =>
@@ -129,15 +142,30 @@ function buttons({ name, rules: { guards, freezes }, explained, set }) {
   );
 }
 
+const ownRecords = ({ own, ownError, rules, set }) =>
+  part(
+    'Records',
+    loaded(own, ownError, ({ entries, changeable: [name] }) => [
+      recordTable(own, { empty: 'The name has no records of its own.' }, set),
+      name &&
+        div(
+          { class: 'actions below' },
+          rules?.zone && offer('Add a record …', () => addStep(rules.zone, name.split('@')[0]), set, { 'aria-keyshortcuts': 'a' }),
+          entries.length > 0 && name !== rules?.zone && offer('Delete the name …', () => deleteStep([{ name }]), set),
+        ),
+    ]),
+  );
+
 function viewOne(data, user) {
   const { name, rules, rulesError, answers, answersError, explained, explainedError, explain, set, load } = data;
   return div(
     {},
-    div({ class: 'headline' }, h1({}, name), rules && user.mayChange && buttons(data)),
+    div({ class: 'headline' }, h1({}, readable(name)), rules && user.mayChange && buttons(data)),
     rules?.zone && p({}, a({ href: zoneAddress(rules.zone, { name: name.split('@')[0] }) }, `Its records in the zone ${rules.zone}`)),
     outcome(data),
     rules?.freezes.map(frozen),
     explanation(explained, explainedError, explain),
+    ownRecords(data),
     part(
       'Answers now',
       loaded(answers, answersError, () => grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered))),

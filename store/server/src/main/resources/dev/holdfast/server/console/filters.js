@@ -1,5 +1,6 @@
 // The forms that narrow what a page shows. The address holds their values, so that a link shows the same.
 import { tags } from './parts.js';
+import { aLabels } from './unicode.js';
 
 const { button, form, input, label } = tags;
 
@@ -27,6 +28,9 @@ function timestamp(text) {
 
 export const field = (text, name, more) => label({}, text, input({ name, autocomplete: 'off', defaultValue: filters()[name] || '', ...more }));
 
+// A field for a DNS name, or a part of one, which may be typed in Unicode.
+export const nameField = (text, name, more) => field(text, name, { 'data-name': '', ...more });
+
 export const timeField = (text, name) =>
   field(`${text} (UTC)`, name, { pattern: TIME, placeholder: '[YYYY-MM-DD] HH:MM', title: 'HH:MM or HH:MM:SS, with an optional YYYY-MM-DD before it' });
 
@@ -35,13 +39,15 @@ export const filterForm = (text, apply, ...fields) =>
   form(
     {
       class: 'filters',
-      onSubmit: event => {
+      onSubmit: async event => {
         event.preventDefault();
         const inputs = [...event.target.querySelectorAll('input')];
         inputs.forEach(one => {
           one.value = one.pattern === TIME && one.value ? timestamp(one.value) : one.value.trim();
         });
-        setFilters(Object.fromEntries(inputs.map(({ name, value }) => [name, value])));
+        // If the conversion fails, the read of the page reports the name or the node.
+        const written = ({ value, dataset }) => ('name' in dataset ? aLabels(value).catch(() => value) : value);
+        setFilters(Object.fromEntries(await Promise.all(inputs.map(async one => [one.name, await written(one)]))));
         apply();
       },
     },

@@ -1,9 +1,11 @@
 // The past of one name: the edits that a rollback can restore, from the store, and every change, from the journal.
-import { actionButton } from './actions.js';
+
 import { all, findPlan, LOCAL, unlessMissing } from './api.js';
+import { offer } from './dialog.js';
 import { chosenSpan, filterForm, spanFields } from './filters.js';
 import { author, changedRecords, failOverCause, followJournal, journalTable, otherChanges, reasonOf, selection } from './journal.js';
-import { badge, grid, inWholeSeconds, lines, loaded, part, planLink, planReason, policyLines, tags, when } from './parts.js';
+import { badge, desiredLines, grid, inWholeSeconds, loaded, part, planLink, planReason, tags, when } from './parts.js';
+import { rollBackStep } from './rollback.js';
 
 const { a, div, p } = tags;
 
@@ -17,10 +19,8 @@ export async function readEdits(name) {
 
 export const followHistory = (name, done) => followJournal({ names: [name], changesOnly: true, ...chosenSpan() }, done);
 
-// The answer of a pool or an ALIAS is left out, because the store selects it anew after a rollback.
-function desiredState({ recordSets = [], definition = {} }) {
-  const selected = [...(definition.pooled || []), ...(definition.aliases || [])].map(({ type }) => type);
-  const texts = [...lines(recordSets.filter(({ type }) => !selected.includes(type))), ...policyLines(definition)];
+function desiredState(edit) {
+  const texts = desiredLines(edit);
   return texts.length > 0
     ? div(
         { class: 'records' },
@@ -45,7 +45,7 @@ export const editList = ({ name, edits, editsError, set }, user) =>
           desiredState(edit),
           i === 0
             ? badge('good', 'in force')
-            : user.mayChange && actionButton({ rollBack: { endpoints: [name], toGeneration: edit.generation } }, set, { text: 'Roll back to this', types }),
+            : user.mayChange && offer('Roll back to this …', () => rollBackStep({ toGeneration: edit.generation }, [{ ...edits[0], name }], { types }), set),
         ]),
         'The store has no edit of this name.',
       );

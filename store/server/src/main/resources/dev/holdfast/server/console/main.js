@@ -11,6 +11,7 @@ import { isOld, OLD_AFTER, poll, readAt } from './polling.js';
 import * as pools from './pools.js';
 import { h, render } from './preact.js';
 import * as traffic from './traffic.js';
+import { aLabels, isAscii } from './unicode.js';
 import * as zone from './zone.js';
 import * as zones from './zones.js';
 
@@ -20,12 +21,12 @@ const { a, button, div, form, h1, header, img, input, label, main, nav, p, pre, 
 const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zone, zones, traffic };
 const LINKS = [
   ['', 'Overview'],
+  ['zones', 'Zones'],
   ['endpoint', 'Names'],
   ['plan', 'Plans'],
   ['pools', 'Pools'],
   ['audit', 'Audit'],
   ['drift', 'Drift'],
-  ['zones', 'Zones'],
   ['traffic', 'Traffic'],
 ];
 
@@ -48,20 +49,35 @@ function address() {
   return { name: name === 'zone' && !subject ? 'zones' : VIEWS[name] ? name : '', subject };
 }
 
-// Views keep their data in one object, and change it only with `set`.
-function open() {
-  stop();
+// The views whose subject is a DNS name, which may be typed in Unicode.
+const OF_NAMES = ['endpoint', 'zone', 'drift'];
+
+async function open() {
+  const { hash } = location;
   const { name, subject } = address();
+  // If the conversion fails, the view reports the name or the node.
+  const written = OF_NAMES.includes(name) && !isAscii(subject) ? await aLabels(subject).catch(() => subject) : subject;
+  if (hash === location.hash) {
+    show(name, written);
+  }
+}
+
+// Views keep their data in one object, and change it only with `set`.
+function show(name, subject) {
+  stop();
   const own = {};
   data = own;
   current = name;
   visits++;
+  // A view has all its data only after its start.
+  let hasStarted = false;
   stop = VIEWS[name].start(subject, change => {
     Object.assign(own, change);
-    if (data === own) {
+    if (hasStarted && data === own) {
       draw();
     }
   });
+  hasStarted = true;
   document.title = `${subject || LINKS.find(([link]) => link === name)[1]} – Holdfast`;
   draw();
 }
@@ -187,7 +203,7 @@ async function begin() {
   }
   addEventListener('hashchange', open);
   addEventListener('keydown', key);
-  open();
+  await open();
   // The last status stays after an error, because it has the addresses of the other nodes.
   poll(
     () => call('ClusterService/Status'),

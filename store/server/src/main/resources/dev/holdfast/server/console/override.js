@@ -45,7 +45,7 @@ export const override = (name, guards) => {
         reason,
       ),
     result: response =>
-      `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with ` +
+      `Override ${response.override.id} is granted. Give its id with the change: in its dialog under "Override ids", or with ` +
       command`holdfast plan enact GEN ${name} --override ${response.override.id}`,
   };
 };
@@ -57,46 +57,78 @@ const sizeOf = ({ rules, endpoints }) => rules.length + endpoints.length;
 
 const refusalsOf = (refusals, options) => problem({ message: refusals[0].message, refusals: refusals.slice(0, REFUSALS_SHOWN) }, options);
 
+// These guards are always on, and only ask whether a removal is meant. The dialog asks that in its own words, and does not speak of an override.
+const isImplied = ({ rule }) => rule === 'never-empty' || rule === 'zone-not-empty';
+
+// The refusals of the guards that somebody has set, and of other rules.
+export const explicit = (refusals = []) => refusals.filter(refusal => !isImplied(refusal));
+
+const LOST = { address: 'address', 'name-server': 'name server', answer: 'answer', dname: 'DNAME' };
+
+const loss = ({ cause, fields = {}, message }) =>
+  cause === 'runs-out'
+    ? `${fields.name} would have no ${LOST[fields.thing]} left.`
+    : cause === 'hidden'
+      ? `A new delegation or DNAME at ${fields.by} would hide ${fields.name}`
+      : message;
+
+// What `never-empty` has found, apart from the evident fact that the `deleted` names no longer answer.
+function losses(lifted, deleted, { header: { recordWarnings = [] } = {} }) {
+  const isKnown = ({ name, thing } = {}) => ['address', 'answer'].includes(thing) && (deleted.includes(name) || recordWarnings.some(one => one.name === name));
+  const texts = [...new Set(lifted.filter(({ rule, fields }) => rule === 'never-empty' && !isKnown(fields)).map(loss))];
+  return texts.length > NAMES_SHOWN ? [...texts.slice(0, NAMES_SHOWN), `The same goes for ${counted(texts.length - NAMES_SHOWN, 'more name')}.`] : texts;
+}
+
+const withoutRole = (refusals, names) =>
+  explicit(refusals).length > 0
+    ? [refusalsOf(explicit(refusals)), p({}, `Only an operator of ${names.join(', ')} may grant this override.`)]
+    : problem({
+        message: `You cannot make this change, because it takes the answer from ${names.join(', ')} and you lack the role operator there. Ask an operator of those names.`,
+      });
+
 // Previews a change, if necessary with the override that it needs. The node only assumes that override, so nothing is granted yet.
-// `tryWith(assumedOverride)` returns a preview, which has `refusals` if the change is refused. The result has:
+// `tryWith(assumedOverride)` returns a preview, which has `refusals` if the change is refused. `deleted` are the names whose records the
+// person has asked to delete. The result has:
 //   tried     the last preview
 //   notice    what stands above it: the refusals, and the override that lifts them
-//   overrides true if the change needs an override
+//   overrides true if the change needs the override of an explicit guard
+//   warnings  what the change takes away although `never-empty` protects it
 //   send(reason, sendWith)  makes the change by `sendWith(overrideIds)`, unless it is refused
-export async function previewPastGuards(tryWith, { mayOverride = true } = {}) {
+export async function previewPastGuards(tryWith, { mayOverride = true, deleted = [] } = {}) {
   let lifted = [];
   let tried = await tryWith(undefined);
   // One refusal can hide others, so the override grows until the change passes.
   while (tried.refusals) {
     const all = [...lifted, ...tried.refusals];
     if (!mayOverride || !tried.refusals.every(({ neededOverride }) => neededOverride) || sizeOf(neededBy(all)) === sizeOf(neededBy(lifted))) {
-      return { tried, notice: refusalsOf(tried.refusals) };
+      return { tried, notice: refusalsOf(explicit(tried.refusals).length > 0 ? explicit(tried.refusals) : tried.refusals) };
     }
     const { endpoints } = neededBy(tried.refusals);
     const { changeable } = await readForm('controls', { names: endpoints });
     const others = endpoints.filter(name => !changeable.includes(name));
     if (others.length > 0) {
-      return { tried, notice: [refusalsOf(all), p({}, `Only an operator of ${others.join(', ')} may grant this override.`)] };
+      return { tried, notice: withoutRole(all, others) };
     }
     lifted = all;
     tried = await tryWith(neededBy(lifted));
   }
   if (lifted.length === 0) {
-    return { tried, send: (_, sendWith) => sendWith([]) };
+    return { tried, warnings: [], send: (_, sendWith) => sendWith([]) };
   }
-  const { rules, endpoints } = neededBy(lifted);
+  const { rules, endpoints } = neededBy(explicit(lifted));
   return {
     tried,
-    notice: [
-      refusalsOf(lifted, { offersOverride: true }),
+    notice: rules.length > 0 && [
+      refusalsOf(explicit(lifted), { offersOverride: true }),
       p(
         {},
         `You may override ${rules.join(', ')} at ${endpoints.length > NAMES_SHOWN ? counted(endpoints.length, 'name') : endpoints.join(', ')} `,
         'for the following change. The audit log records the override with your reason.',
       ),
     ],
-    overrides: true,
-    send: senderWith({ rules, endpoints }, tryWith),
+    overrides: rules.length > 0,
+    warnings: losses(lifted, deleted, tried),
+    send: senderWith(neededBy(lifted), tryWith),
   };
 }
 

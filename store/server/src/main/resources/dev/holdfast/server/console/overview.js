@@ -88,12 +88,12 @@ const picture = ({ planners, nodes, enactors }, rates = {}) =>
     column('Enactors', enactors),
   );
 
-const changed = ({ entry, entryCount, plan, actions }, set) => [
+const changed = ({ entry, entryCount, plan, planNames, actions }, set) => [
   when(entry.at),
   plan
     ? [planLink(plan.generation), plan.endpointCount && ` with ${counted(plan.endpointCount, 'name')}`]
     : entry.result + (entryCount > 1 ? ` (the last of ${entryCount} steps)` : ''),
-  subjects(plan ? [] : entry.subjects, 2),
+  subjects(planNames || entry.subjects, 2),
   plan ? plan.author : entry.caller,
   plan ? planReason(plan) : inWholeSeconds(entry.reason),
   actionButtons(actions, set),

@@ -2,6 +2,7 @@
 
 import { findPlan } from './api.js';
 import { Component, h } from './preact.js';
+import { readable } from './unicode.js';
 
 // `div({class: 'x'}, child)` makes an element. Text is always escaped.
 export const tags = new Proxy(
@@ -92,11 +93,11 @@ export const counted = (count, noun) => `${count} ${noun}${Number(count) === 1 ?
 
 export const badge = (kind, text) => span({ class: `badge ${kind}` }, text);
 
-export const endpointLink = name => a({ href: `#/endpoint/${encodeURIComponent(name)}`, class: 'name' }, name);
+export const endpointLink = name => a({ href: `#/endpoint/${encodeURIComponent(name)}`, class: 'name' }, readable(name));
 
 export const zoneAddress = (zone, filters) => `#/zone/${encodeURIComponent(zone)}${filters ? `?${new URLSearchParams(filters)}` : ''}`;
 
-export const zoneLink = zone => a({ href: zoneAddress(zone), class: 'name' }, zone);
+export const zoneLink = zone => a({ href: zoneAddress(zone), class: 'name' }, readable(zone));
 
 // What a command of the audit log was about, with links to names and plans.
 export const subjects = (names = [], most = Infinity) => [names.slice(0, most).map(name => div({}, subject(name))), names.length > most && '…'];
@@ -160,22 +161,20 @@ export const cut = (isCut, text) => Boolean(isCut) && p({ class: 'quiet cut', ro
 
 // The error of a call, with each rule that refused it. A dialog that offers the override itself needs no command for it.
 export function problem(error, { offersOverride } = {}) {
+  const refusals = error?.refusals || [];
+  const messages = [...new Set(refusals.map(({ message }) => message))];
+  const commands = offersOverride ? [] : [...new Set(refusals.map(({ neededOverride }) => neededOverride?.command))].filter(Boolean);
   return (
     error &&
     div(
       { class: 'problem', role: 'alert' },
       p({}, error.message),
-      error.refusals &&
-        error.refusals.length > 1 &&
+      messages.length > 1 &&
         ul(
           {},
-          error.refusals.map(refusal => li({}, refusal.message)),
+          messages.filter(text => text !== error.message).map(text => li({}, text)),
         ),
-      !offersOverride &&
-        (error.refusals || [])
-          .map(refusal => refusal.neededOverride?.command)
-          .filter(Boolean)
-          .map(command => p({}, `To allow it, run '${command}', and enter the id that it prints.`)),
+      commands.map(command => p({}, `To allow it, run '${command}', and enter the id that it prints.`)),
     )
   );
 }
@@ -204,11 +203,17 @@ export const lines = recordSets => (recordSets || []).flatMap(set => allValues(s
 export const records = recordSets =>
   div(
     { class: 'records' },
-    lines(recordSets).map(line => div({}, line)),
+    lines(recordSets).map(line => div({}, readable(line))),
   );
 
 // A routing policy with the keys of a plan file. The node writes these lines with the same code as the commands.
 export const policyLines = ({ planFileLines = [] } = {}) => planFileLines;
+
+// The desired state of a name, or of its record set of `type`. The answer of a pool or an ALIAS is left out, because the store selects it.
+export function desiredLines({ recordSets = [], definition = {} }, type) {
+  const selected = [...(definition.pooled || []), ...(definition.aliases || [])].map(one => one.type);
+  return [...lines(recordSets.filter(set => !selected.includes(set.type))), ...policyLines(definition)].filter(line => !type || line.startsWith(`${type} `));
+}
 
 // What is removed and added between two versions of a name.
 export function difference(before, after) {
@@ -221,7 +226,7 @@ export function difference(before, after) {
     ? span({ class: 'quiet' }, 'the same records')
     : div(
         { class: 'records' },
-        changed.map(([kind, line]) => div({ class: kind }, line)),
+        changed.map(([kind, line]) => div({ class: kind }, readable(line))),
       );
 }
 

@@ -191,6 +191,7 @@ const share = (live, count) => (count ? badge('', `${live} of ${counted(count, '
 
 const enact = (generation, diff) => ({
   title: 'Enact',
+  warnings: diff.header.recordWarnings?.map(({ text }) => text),
   preview: p(
     {},
     `Plan ${generation} goes live at ${counted(diff.wouldEnactCount, 'name')}`,

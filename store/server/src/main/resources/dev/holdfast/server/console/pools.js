@@ -2,7 +2,7 @@
 import { all, LOCAL } from './api.js';
 import { conditionList, readConditions } from './conditions.js';
 import { drained, readDrains } from './drains.js';
-import { field, filterForm, filters } from './filters.js';
+import { filterForm, filters, nameField } from './filters.js';
 import { badge, cut, grid, loaded, part, tags, when } from './parts.js';
 import { poll } from './polling.js';
 
@@ -108,6 +108,6 @@ export const view = ({ backends, more, error, conditions, conditionsError, drain
     h1({}, 'Pools'),
     conditionList(conditions, conditionsError),
     Boolean(drainsError || drains?.entries.length) && drained(drains, drainsError),
-    filterForm('Search', filter, field('Part of a pool or check', 'text', { type: 'search' })),
+    filterForm('Search', filter, nameField('Part of a pool or check', 'text', { type: 'search' })),
     loaded(backends, error, () => poolList(backends, more)),
   );

@@ -1,7 +1,8 @@
 // The form of one record set. The node says which fields each type has, and finds the problems in them.
 
-import { readForm } from './api.js';
+import { ApiError, readForm } from './api.js';
 import { capitalized, checkbox, textField } from './fields.js';
+import { policyOf, recordSetOf } from './live-name.js';
 import { allValues, policyLines, tags } from './parts.js';
 import { Component } from './preact.js';
 
@@ -72,16 +73,26 @@ export async function readDraft(draft, zone, withValues) {
   return (await readForm('record-set', { zone, name, type, ttl, values: rows.map(({ texts }) => texts), weights })).recordSet;
 }
 
-// The pools or the ALIAS that select the values of this type.
-export const policyOf = ({ definition: { pooled = [], aliases = [] } = {} } = {}, type) => [...pooled, ...aliases].find(one => one.type === type);
-
-export const recordSetOf = ({ recordSets = [] } = {}, type) => recordSets.find(one => one.type === type);
-
 // Only the TTL changes, unless the person has chosen to replace the routing policy.
 export const keepsPolicy = (draft, base) => Boolean(policyOf(base, draft.type)) && !draft.isStatic;
 
-// Edits `draft`. `base` is the name as it was read. With a `zone`, the name can be typed.
+// What the form does not show stays as it is: the variants, and the answer of a routing policy, whose repetition changes only the TTL.
+export function wanted(typed, draft, base) {
+  const live = recordSetOf(base, typed.type);
+  if (!keepsPolicy(draft, base)) {
+    return { ...typed, variants: draft.dropsVariants ? undefined : live?.variants };
+  }
+  if (!live) {
+    throw new ApiError({ message: 'The record set has no answer at present, so only its plan file can change its TTL.' });
+  }
+  return { ...live, name: typed.name, ttlSeconds: typed.ttlSeconds };
+}
+
+// Edits `draft`. `base` is the name as it was read. With a `zone`, the name can be typed. One of several editors in a form has a `prefix`
+// for its fields, and changes neither the type nor the routing policy.
 export class RecordEditor extends Component {
+  static defaultProps = { prefix: '' };
+
   redraw = () => this.forceUpdate();
 
   // The arrow keys pass through other types on their way, so the rows of each layout are kept.
@@ -96,11 +107,11 @@ export class RecordEditor extends Component {
   // Problems belong to positions, so they no longer fit after the rows have changed.
   outdate(focusedRow) {
     this.outdated = this.props.problems;
-    this.forceUpdate(() => focusedRow !== undefined && document.getElementById(`field-values.${focusedRow}.0`).focus());
+    this.forceUpdate(() => focusedRow !== undefined && document.getElementById(`field-${this.props.prefix}values.${focusedRow}.0`).focus());
   }
 
   row({ texts }, i, problems) {
-    const { draft } = this.props;
+    const { draft, prefix } = this.props;
     const { labels, mayHaveWeights } = layoutOf(draft.type);
     const remove = () => {
       draft.rows.splice(i, 1);
@@ -110,17 +121,22 @@ export class RecordEditor extends Component {
       { class: 'value', role: 'group', 'aria-label': `Value ${i + 1}` },
       labels.map((text, j) =>
         textField(capitalized(text), texts, j, {
-          name: `values.${i}.${j}`,
+          name: `${prefix}values.${i}.${j}`,
           problem: problems[`values.${i}.${j}`],
           width: NARROW.includes(text) ? 'narrow' : '',
           control: ['text', 'value'].includes(text) ? 'growing' : 'line',
           placeholder: EXAMPLES[draft.type]?.[j],
-          first: i === 0 && j === 0 && !this.props.zone,
+          first: i === 0 && j === 0 && !this.props.zone && !prefix,
         }),
       ),
       mayHaveWeights &&
         draft.isWeighted &&
-        textField('Weight', draft.rows[i], 'weight', { name: `weights.${i}`, problem: problems[`weights.${i}`], width: 'narrow', inputmode: 'numeric' }),
+        textField('Weight', draft.rows[i], 'weight', {
+          name: `${prefix}weights.${i}`,
+          problem: problems[`weights.${i}`],
+          width: 'narrow',
+          inputmode: 'numeric',
+        }),
       draft.rows.length > 1 && button({ type: 'button', 'aria-label': `Remove value ${i + 1}`, onClick: remove }, 'Remove'),
     );
   }
@@ -158,7 +174,7 @@ export class RecordEditor extends Component {
     ];
   }
 
-  render({ draft, base, zone, problems: found }) {
+  render({ draft, base, zone, prefix, problems: found }) {
     const problems = found === this.outdated ? {} : found;
     const onlyTtl = keepsPolicy(draft, base);
     return div(
@@ -172,12 +188,22 @@ export class RecordEditor extends Component {
             placeholder: 'www',
             first: true,
           }),
-        div(
-          { class: 'field narrow' },
-          label({ for: 'field-type' }, 'Type'),
-          select({ id: 'field-type', value: draft.type, onChange: event => this.changeType(event.target.value) }, typeOptions(known, draft.type)),
-        ),
-        textField('TTL', draft, 'ttl', { problem: problems.ttl, hint: 'Seconds, or 1h', width: 'narrow', first: onlyTtl }),
+        !prefix &&
+          div(
+            { class: 'field narrow' },
+            label({ for: 'field-type' }, 'Type'),
+            select({ id: 'field-type', value: draft.type, onChange: event => this.changeType(event.target.value) }, typeOptions(known, draft.type)),
+          ),
+        textField('TTL', draft, 'ttl', {
+          name: `${prefix}ttl`,
+          problem: problems.ttl,
+          hint: !prefix && 'Seconds, or 1h',
+          width: 'narrow',
+          first: onlyTtl && !prefix,
+          typed: () => {
+            draft.isTtlTyped = true;
+          },
+        }),
       ),
       policyOf(base, draft.type) &&
         div(
@@ -194,7 +220,7 @@ export class RecordEditor extends Component {
               .filter(line => line.startsWith(`${draft.type} `))
               .map(line => div({}, line)),
           ),
-          checkbox('Replace the routing policy with static values', draft, 'isStatic', this.redraw),
+          !prefix && checkbox('Replace the routing policy with static values', draft, 'isStatic', this.redraw),
         ),
       !onlyTtl && this.values(problems),
     );

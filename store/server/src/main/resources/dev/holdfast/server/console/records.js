@@ -74,6 +74,7 @@ export function startRecords(zone, set) {
   let trail = [];
   let followed;
   let pause;
+  const selected = new Map();
   const search = () => {
     followed?.stop();
     set({ isStale: true });
@@ -96,7 +97,11 @@ export function startRecords(zone, set) {
   set({
     set,
     typed,
-    search,
+    selected,
+    afterChange() {
+      selected.clear();
+      search();
+    },
     applyFilters,
     applySoon() {
       clearTimeout(pause);
@@ -207,14 +212,18 @@ const footer = ({ entries, next, examined, isSearching, query, at }, { hasTrail,
   );
 
 export function recordList(data) {
-  const { records, recordsError, isStale, pager, set } = data;
+  const { records, recordsError, isStale, pager, selected, set } = data;
   const problems = recordsError?.problems || {};
   const isAtField = ['name', 'value', 'text'].some(name => problems[FILTERS[name]]);
   return [
     filterForm(data, problems),
     !isAtField &&
       loaded(records, recordsError, () =>
-        div({ 'aria-busy': isStale }, recordTable(records, records.query.type, emptyText(records), set), footer(records, pager, isStale)),
+        div(
+          { 'aria-busy': isStale },
+          recordTable(records, { wantedType: records.query.type, empty: emptyText(records), selected }, set),
+          footer(records, pager, isStale),
+        ),
       ),
   ];
 }

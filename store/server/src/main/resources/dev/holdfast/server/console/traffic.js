@@ -1,6 +1,6 @@
 // The DNS queries of the last minutes at all nodes. Any client can choose a name, so names are only ever shown as text.
 import { call } from './api.js';
-import { absolute, field, filterForm, filters } from './filters.js';
+import { absolute, field, filterForm, filters, nameField } from './filters.js';
 import { badge, cut, grid, loaded, part, problem, tags } from './parts.js';
 import { poll } from './polling.js';
 
@@ -53,6 +53,6 @@ const lists = ({ nodes, responseCodes, zones, names, clientNetworks, estimated, 
 
 export const view = ({ traffic, error, refresh }) => [
   h1({}, 'Traffic'),
-  filterForm('Show', refresh, field('Zone', 'zone'), field('Minutes', 'minutes', { type: 'number', min: 1, max: 15, placeholder: '5' })),
+  filterForm('Show', refresh, nameField('Zone', 'zone'), field('Minutes', 'minutes', { type: 'number', min: 1, max: 15, placeholder: '5' })),
   loaded(traffic, error, lists),
 ];

@@ -4,19 +4,29 @@ import { change, readForm } from './api.js';
 import { textField } from './fields.js';
 import { previewPastGuards } from './override.js';
 import { counted, cut, difference, grid, records, tags, zoneLink } from './parts.js';
+import { readable } from './unicode.js';
 
 const { button, div, input, label, p } = tags;
 
 // The node refuses a file of this size with its reason. It would drop a much larger request unread.
 const MAX_FILE_BYTES = 1 << 20;
 
-const soaLine = ({ ttlSeconds = 0, primaryNameServer, responsibleMailbox, refreshSeconds = 0, retrySeconds = 0, expireSeconds = 0, minimumSeconds = 0 }) =>
+export const soaLine = ({
+  ttlSeconds = 0,
+  primaryNameServer,
+  responsibleMailbox,
+  refreshSeconds = 0,
+  retrySeconds = 0,
+  expireSeconds = 0,
+  minimumSeconds = 0,
+}) =>
   `SOA ${ttlSeconds} ${primaryNameServer} ${responsibleMailbox} (refresh ${refreshSeconds}, retry ${retrySeconds}, expire ${expireSeconds}, negative TTL ${minimumSeconds})`;
 
-const result =
+export const result =
   text =>
   ({ zone, header: { warnings = [] }, ...response }) => [
-    p({}, 'Zone ', zoneLink(zone.name), ` is live with serial ${zone.serial}. `, text?.(response)),
+    p({}, 'Zone ', zoneLink(zone.name), ` is live with serial ${zone.serial}.`),
+    text && div({}, text(response)),
     warnings.map(warning => p({ class: 'problem' }, warning)),
   ];
 
@@ -38,7 +48,7 @@ export const createStep = (draft = {}) => ({
       ),
     ),
   next: async () => {
-    const { request } = await readForm('zone', draft);
+    const { request, warnings } = await readForm('zone', draft);
     return {
       title: 'Create',
       subject: request.name,
@@ -47,6 +57,7 @@ export const createStep = (draft = {}) => ({
         div({ class: 'records added' }, soaLine(request.soa)),
         div({ class: 'added' }, records(request.apex)),
       ],
+      warnings,
       back: () => createStep(draft),
       run: reason => change('ZoneService/CreateZone', request, reason),
       result: result(),
@@ -87,7 +98,8 @@ const errorList = ({ errors, errorCount }) =>
     cut(errorCount > errors.length, `The first ${errors.length} are shown.`),
   );
 
-function importPreview({ request, warnings, difference: { isAny, changesSoa, liveSoa, added, replaced, unchanged, losePolicy, changes } }) {
+function importPreview({ request, warnings: all, difference: { isAny, changesSoa, liveSoa, added, replaced, unchanged, losePolicy, changes } }) {
+  const warnings = all.filter(({ check }) => !check);
   return [
     p(
       {},
@@ -98,7 +110,7 @@ function importPreview({ request, warnings, difference: { isAny, changesSoa, liv
           : `This creates the zone with ${counted(added, 'name')}.`,
     ),
     losePolicy > 0 && p({ class: 'problem' }, `Failover ends at ${counted(losePolicy, 'name')}, because the file replaces the pools or the ALIAS there.`),
-    warnings.length > 0 && div({ class: 'lines' }, lineTable('Warnings', 'warning', warnings)),
+    warnings.length > 0 && div({ class: 'lines' }, lineTable('Remarks on the file', 'remark', warnings)),
     changesSoa &&
       div(
         { class: 'records' },
@@ -109,7 +121,7 @@ function importPreview({ request, warnings, difference: { isAny, changesSoa, liv
       grid(
         'Changes of names',
         ['name', 'change'],
-        changes.map(({ before, after }) => [after.name, difference(before, after)]),
+        changes.map(({ before, after }) => [readable(after.name), difference(before, after)]),
       ),
     cut(added + replaced > changes.length, `The first ${changes.length} are shown.`),
   ];
@@ -117,11 +129,12 @@ function importPreview({ request, warnings, difference: { isAny, changesSoa, liv
 
 async function tryImport(draft) {
   const back = () => importStep(draft);
-  const form = { zone: draft.zone, file: await base64(draft.file || new Blob([draft.text || ''])) };
+  const form = { zone: draft.zone, fileName: draft.fileName, file: await base64(draft.file || new Blob([draft.text || ''])) };
   const {
     tried: read,
     notice,
     overrides,
+    warnings,
     send,
   } = await previewPastGuards(assumedOverride =>
     readForm('zone-file', { ...form, ...assumedOverride }).catch(error => (error.refusals?.length ? { refusals: error.refusals } : Promise.reject(error))),
@@ -134,7 +147,7 @@ async function tryImport(draft) {
   }
   const {
     request,
-    difference: { isAny, liveSoa, replaced },
+    difference: { isAny, liveSoa, added, replaced },
   } = read;
   return {
     title: 'Import',
@@ -142,9 +155,10 @@ async function tryImport(draft) {
     wide: true,
     preview: [notice, importPreview(read)],
     overrides,
+    warnings: [...read.warnings.filter(({ check }) => check).map(({ line, text }) => (line ? `Line ${line}: ${text}` : text)), ...warnings],
     back,
     run: isAny && (reason => send(reason, overrideIds => change('ZoneService/ImportZone', { ...request, overrideIds }, reason))),
-    result: result(({ enactedCount = 0 }) => `The import has written ${counted(enactedCount, 'name')}.`),
+    result: result(() => `${counted(added + replaced, 'name')} changed.`),
     undo: ({ generation }) => liveSoa && replaced > 0 && (() => prepare({ rollBack: { allOfPlan: generation, leaveUnfrozen: true } })),
   };
 }
@@ -155,6 +169,7 @@ export function importStep(draft, invalid) {
     const [file] = target.files;
     if (file) {
       draft.file = file;
+      draft.fileName = file.name;
       draft.text = await file.slice(0, MAX_FILE_BYTES).text();
       document.getElementById('field-text').value = draft.text;
     }
@@ -174,7 +189,7 @@ export function importStep(draft, invalid) {
           { class: 'value' },
           textField('Name of the zone', draft, 'zone', {
             problem: problems.zone,
-            hint: 'Leave it empty if the file has $ORIGIN or absolute names.',
+            hint: 'Leave it empty if the file names its zone, or is called like eu.example.zone.',
             first: true,
           }),
           div({ class: 'field' }, label({ for: 'field-file' }, 'Load a file'), input({ id: 'field-file', type: 'file', onClick: forget, onChange: choose })),

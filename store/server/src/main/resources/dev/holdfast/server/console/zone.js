@@ -5,6 +5,8 @@ import { absolute } from './filters.js';
 import { problem, tags } from './parts.js';
 import { addStep } from './record-changes.js';
 import { recordList, startRecords } from './records.js';
+import { readable } from './unicode.js';
+import { deleteZoneStep, soaStep } from './zone-changes.js';
 import { startFacts, zoneFacts } from './zone-facts.js';
 import { importStep } from './zone-forms.js';
 
@@ -38,27 +40,31 @@ async function download(name, set) {
 const buttons = ({ name, records: { mayReadAll, mayChangeAll, mayChangeSome } = {}, isExporting, set }) =>
   div(
     { class: 'actions' },
-    mayChangeSome && offer('Add a record set …', () => addStep(name), set, { class: 'go', 'aria-keyshortcuts': 'a' }),
+    mayChangeSome && offer('Add a record …', () => addStep(name), set, { class: 'go', 'aria-keyshortcuts': 'a' }),
     mayChangeAll && offer('Import …', () => importStep({ zone: name }), set),
+    mayChangeAll && offer('Edit the SOA …', () => soaStep(name), set),
     mayReadAll && button({ 'aria-disabled': isExporting, onClick: () => isExporting || download(name, set) }, isExporting ? 'Exporting' : 'Export'),
+    mayChangeAll && offer('Delete the zone …', () => deleteZoneStep(name), set),
   );
 
 export function view(data) {
-  const { name, records, recordsError, factsError, exportError, search, refreshFacts, set } = data;
+  const { name, records, recordsError, factsError, exportError, notice, afterChange, refreshFacts, set } = data;
   const changed = () => {
-    search();
+    afterChange();
     refreshFacts();
   };
   // Somebody with a role for only a part of the zone sees those records, and not the zone's settings.
   const seesPart = records && !records.mayReadAll;
   const failsAlike = recordsError && recordsError.code === factsError?.code;
+  // The reads of a zone that was just deleted fail, which is no news.
+  const isGone = notice?.action.endsZone;
   return div(
     {},
-    div({ class: 'headline' }, h1({}, name), buttons(data)),
+    div({ class: 'headline' }, h1({}, readable(name)), !isGone && buttons(data)),
     outcome(data),
     problem(exportError),
-    seesPart ? p({ class: 'quiet' }, 'Your roles cover only a part of this zone.') : !failsAlike && zoneFacts(data),
-    section({ 'aria-label': 'Records' }, recordList(data)),
+    !isGone && (seesPart ? p({ class: 'quiet' }, 'Your roles cover only a part of this zone.') : !failsAlike && zoneFacts(data)),
+    !isGone && section({ 'aria-label': 'Records' }, recordList(data)),
     confirmation(data, set, changed),
   );
 }

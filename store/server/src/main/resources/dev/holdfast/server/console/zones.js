@@ -74,7 +74,7 @@ const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) 
         ),
       div({ class: 'quiet' }, 'always on: ', span({ class: 'word' }, 'never-empty,'), ' ', span({ class: 'word' }, 'cname-alone')),
     ],
-    budget ? badge(budget.left ? '' : 'bad', `${budget.left || 0} of ${budget.allowed} in ${duration(parseFloat(budget.window))}`) : 'no budget',
+    budget ? badge(budget.left ? '' : 'bad', `${budget.left || 0} of ${budget.allowed} in ${duration(parseFloat(budget.window))}`) : 'unlimited',
     rollout.policy ? stages(rollout) : 'no stages',
     [signingText(signing, zone), signingProblem && div({ class: 'removed' }, signingProblem)],
     codes ? rateText(codes) : '–',
