@@ -88,7 +88,7 @@ public record Sources(
   /// Like [#over], but for a name on a parent's side without the heads of the inner zones, whose
   /// files have other records of the same name.
   public List<SourceZone> onSideOf(NameState name, Zones zones) {
-    return name.owner().isOuterSide()
+    return name.owner().isOuterSide() && name.zone().isPresent()
         ? over(name).stream()
             .filter(it -> zones.nameIn(name.owner().outerZone(), it.zone()).equals(it.zone()))
             .toList()
