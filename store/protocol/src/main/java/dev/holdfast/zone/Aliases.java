@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -44,14 +45,15 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
   /// The targets for which a wildcard may answer: itself, and the missing names beside and below
   /// it.
   public Stream<DomainName> answeredBy(DomainName wildcard, Zones zones) {
-    return answeredBy(wildcard, zones, () -> true);
+    return answeredBy(wildcard, target -> zones.contents(target).isEmpty(), () -> true);
   }
 
   /// @param goesOn is asked before each target that is examined, and ends the search if false
-  public Stream<DomainName> answeredBy(DomainName wildcard, Zones zones, BooleanSupplier goesOn) {
+  public Stream<DomainName> answeredBy(
+      DomainName wildcard, Predicate<DomainName> isMissing, BooleanSupplier goesOn) {
     return lazyTargetsWithin(wildcard.parent().orElseThrow())
         .takeWhile(_ -> goesOn.getAsBoolean())
-        .filter(target -> target.equals(wildcard) || zones.contents(target).isEmpty());
+        .filter(target -> target.equals(wildcard) || isMissing.test(target));
   }
 
   /// Whether some endpoint leads to a name below `top`.
@@ -121,13 +123,43 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
     return left;
   }
 
+  /// These aliases and those that `zone` has at and below `top`, on the parent's side.
+  Aliases withParentSide(Zone zone, DomainName top, Zones zones) {
+    Aliases all = this;
+    for (Map.Entry<DomainName, Endpoint> entry : parentSide(zone, top, zones)) {
+      all = all.moved(entry.getKey(), Optional.empty(), Optional.of(entry.getValue()));
+    }
+    return all;
+  }
+
+  /// These aliases less those that `zone` has at and below `top`, on the parent's side.
+  Aliases withoutParentSide(Zone zone, DomainName top, Zones zones) {
+    Aliases left = this;
+    for (Map.Entry<DomainName, Endpoint> entry : parentSide(zone, top, zones)) {
+      left = left.moved(entry.getKey(), Optional.of(entry.getValue()), Optional.empty());
+    }
+    return left;
+  }
+
+  private static List<Map.Entry<DomainName, Endpoint>> parentSide(
+      Zone zone, DomainName top, Zones zones) {
+    return withTargets(zone, top)
+        .map(entry -> Map.entry(zones.nameIn(zone.name(), entry.getKey()), entry.getValue()))
+        .filter(entry -> entry.getKey().isOuterSide())
+        .toList();
+  }
+
   /// What holds an alias, but for names that a zone within this one answers for.
   private static List<Map.Entry<DomainName, Endpoint>> contents(
       Zone zone, DomainName top, Zones zones) {
-    return zone.endpoints().tailMap(top, true).entrySet().stream()
-        .takeWhile(entry -> entry.getKey().isWithin(top))
-        .filter(entry -> !entry.getValue().live().targets().isEmpty())
+    return withTargets(zone, top)
         .filter(entry -> zones.enclosing(entry.getKey()).orElseThrow().name().equals(zone.name()))
         .toList();
+  }
+
+  private static Stream<Map.Entry<DomainName, Endpoint>> withTargets(Zone zone, DomainName top) {
+    return zone.endpoints().tailMap(top, true).entrySet().stream()
+        .takeWhile(entry -> entry.getKey().isWithin(top))
+        .filter(entry -> !entry.getValue().live().targets().isEmpty());
   }
 }

@@ -17,6 +17,8 @@ public record Reference(
   public enum Kind {
     CNAME,
     ALIAS,
+    /// A CNAME that a zone has within another zone. Outsiders get it if that zone is private.
+    PARENT_CNAME,
     /// An MX, SRV, NS, HTTPS or SVCB record.
     HOST,
     /// The PTR record of one of the target's addresses.
@@ -24,12 +26,11 @@ public record Reference(
     /// An address whose reverse name is the target, and whose PTR record names the owner.
     ADDRESS;
 
-    public static final Set<Kind> ALL = Set.of(values());
     public static final Set<Kind> ALIASES = Set.of(CNAME, ALIAS);
 
     /// The kinds whose clients fail without the target. An address and its PTR record merely belong
     /// together.
-    public static final Set<Kind> DEPENDENT = Set.of(CNAME, ALIAS, HOST);
+    public static final Set<Kind> DEPENDENT = Set.of(CNAME, ALIAS, PARENT_CNAME, HOST);
   }
 
   private static final Comparator<Reference> ORDER =

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.pcollections.TreePSet;
 
 /// All zones, by apex in canonical order.
@@ -19,30 +20,53 @@ import org.pcollections.TreePSet;
 /// @param apexes derived from `byName`. It stays the same object until a zone is created or
 ///   deleted, so that a caller can check cheaply that a name is still in the same zone
 /// @param aliases derived from what the zones hold
+/// @param parentAliases likewise, for the names that a zone has within another zone. They are kept
+///   apart, because no guard and no ALIAS follows them
 /// @param hosts likewise
 /// @param deleted what has to outlive deleted zones
 public record Zones(
     SortedTable<DomainName, Zone> byName,
     TreePSet<DomainName> apexes,
     Aliases aliases,
+    Aliases parentAliases,
     Hosts hosts,
     DeletedZones deleted) {
 
   public static final Zones NONE =
-      new Zones(SortedTable.empty(), TreePSet.empty(), Aliases.NONE, Hosts.NONE, DeletedZones.NONE);
+      new Zones(
+          SortedTable.empty(),
+          TreePSet.empty(),
+          Aliases.NONE,
+          Aliases.NONE,
+          Hosts.NONE,
+          DeletedZones.NONE);
 
   /// Zones read from somewhere: the aliases in them are looked up.
   public static Zones of(SortedTable<DomainName, Zone> byName) {
     Zones zones =
         new Zones(
-            byName, TreePSet.from(byName.keySet()), Aliases.NONE, Hosts.NONE, DeletedZones.NONE);
+            byName,
+            TreePSet.from(byName.keySet()),
+            Aliases.NONE,
+            Aliases.NONE,
+            Hosts.NONE,
+            DeletedZones.NONE);
     Aliases aliases = Aliases.NONE;
+    Aliases ofParents = Aliases.NONE;
     Hosts hosts = Hosts.NONE;
     for (Zone zone : byName.values()) {
       aliases = aliases.withAll(zone, zone.name(), zones);
+      if (zones.hasZoneWithin(zone.name())) {
+        ofParents = ofParents.withParentSide(zone, zone.name(), zones);
+      }
       hosts = hosts.with(zone);
     }
-    return new Zones(byName, zones.apexes, aliases, hosts, DeletedZones.NONE);
+    return new Zones(byName, zones.apexes, aliases, ofParents, hosts, DeletedZones.NONE);
+  }
+
+  private boolean hasZoneWithin(DomainName apex) {
+    DomainName next = apexes.higher(apex);
+    return next != null && next.isWithin(apex);
   }
 
   public Optional<Zone> find(DomainName apex) {
@@ -110,11 +134,16 @@ public record Zones(
   public Zones with(Collection<EndpointUpdate> changes) {
     SortedMap<DomainName, List<EndpointUpdate>> byZone = new TreeMap<>();
     Aliases moved = aliases;
+    Aliases ofParents = parentAliases;
     Hosts counted = hosts;
     for (EndpointUpdate change : changes) {
       byZone.computeIfAbsent(change.zone().name(), _ -> new ArrayList<>()).add(change);
       counted = counted.after(change);
-      if (!change.owner().isOuterSide()) {
+      if (change.owner().isOuterSide()) {
+        ofParents =
+            ofParents.moved(
+                change.owner(), change.before().endpoint(), Optional.of(change.after()));
+      } else {
         moved =
             moved.moved(change.owner(), change.before().endpoint(), Optional.of(change.after()));
       }
@@ -124,20 +153,38 @@ public record Zones(
       zone.getValue().sort(Comparator.comparing(EndpointUpdate::owner));
       written = written.plus(zone.getKey(), written.get(zone.getKey()).with(zone.getValue()));
     }
-    return new Zones(written, apexes, moved, counted, deleted);
+    return new Zones(written, apexes, moved, ofParents, counted, deleted);
   }
 
   /// These zones with `zone` added, or in place of one that holds the same contents.
   public Zones with(Zone zone) {
     SortedTable<DomainName, Zone> written = byName.plus(zone.name(), zone);
     if (written.size() == byName.size()) {
-      return new Zones(written, apexes, aliases, hosts, deleted);
+      return new Zones(written, apexes, aliases, parentAliases, hosts, deleted);
     }
     Aliases left =
         enclosing(zone.name())
             .map(around -> aliases.withoutAll(around, zone.name(), this))
             .orElse(aliases);
-    return new Zones(written, apexes.plus(zone.name()), left, hosts.with(zone), deleted);
+    return new Zones(
+            written, apexes.plus(zone.name()), left, parentAliases, hosts.with(zone), deleted)
+        .withParentSidesAt(zone.name(), this);
+  }
+
+  /// Indexes the names again that change sides when the zone at `apex` is created or deleted.
+  private Zones withParentSidesAt(DomainName apex, Zones before) {
+    Aliases next = parentAliases;
+    for (Zone zone : before.atAndAbove(apex)) {
+      next = next.withoutParentSide(zone, apex, before);
+    }
+    for (Zone zone : atAndAbove(apex)) {
+      next = next.withParentSide(zone, apex, this);
+    }
+    return new Zones(byName, apexes, aliases, next, hosts, deleted);
+  }
+
+  private List<Zone> atAndAbove(DomainName apex) {
+    return Stream.concat(find(apex).stream(), zoneAbove(apex).stream()).toList();
   }
 
   /// These zones less the one of `apex`. Its names are those of the zone around it, if there is
@@ -151,6 +198,7 @@ public record Zones(
             byName.minus(apex),
             apexes.minus(apex),
             others,
+            parentAliases,
             hosts.without(byName.get(apex)),
             deleted);
     return left.enclosing(apex)
@@ -159,12 +207,14 @@ public record Zones(
                 left.byName.plus(around.name(), around.without(apex, last)),
                 left.apexes,
                 others.withAll(around, apex, left),
+                parentAliases,
                 left.hosts,
                 deleted))
-        .orElse(left);
+        .orElse(left)
+        .withParentSidesAt(apex, this);
   }
 
   public Zones with(DeletedZones changed) {
-    return new Zones(byName, apexes, aliases, hosts, changed);
+    return new Zones(byName, apexes, aliases, parentAliases, hosts, changed);
   }
 }

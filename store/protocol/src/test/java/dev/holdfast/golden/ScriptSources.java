@@ -317,7 +317,9 @@ final class ScriptSources {
     } while (lines.size() > retirements);
     State state = store.state();
     assertThat(RetirementTransitions.due(state, store.now())).isEmpty();
-    assertThat(state.zones().hosts()).isEqualTo(Zones.of(state.zones().byName()).hosts());
+    Zones indexed = Zones.of(state.zones().byName());
+    assertThat(state.zones().hosts()).isEqualTo(indexed.hosts());
+    assertThat(state.zones().parentAliases()).isEqualTo(indexed.parentAliases());
     for (SourceZone stored : state.sources().all().toList()) {
       lines.add(
           "%s: %s; edition %d, %d names, %s%s"

@@ -85,6 +85,25 @@ class AliasesTest {
   }
 
   @Test
+  void aCnameChangesItsIndexWhenAZoneAboveItIsCreatedOrDeleted() {
+    DomainName inner = DomainName.of("corp.example.");
+    DomainName target = DomainName.of("lb.example.");
+    store.zone("corp.example.");
+    var empty = store.state().zones().find(inner).orElseThrow();
+    store.apply(new Command.DeleteZone(inner, List.of()));
+    store.apply(store.put("lb.example.", a(1)));
+    store.apply(store.put("www.corp.example.", cname("lb.example.")));
+
+    Zones split = store.state().zones().with(empty);
+    assertThat(split.aliases().leadingTo(target)).isEmpty();
+    assertThat(split.parentAliases().leadingTo(target))
+        .containsExactly(DomainName.ofEndpoint("www.corp.example.@example."));
+    assertThat(Zones.of(split.byName()).parentAliases()).isEqualTo(split.parentAliases());
+    assertThat(split.without(inner, 9).parentAliases().byTarget()).isEmpty();
+    assertThat(split.without(DomainName.of("example."), 9).parentAliases().byTarget()).isEmpty();
+  }
+
+  @Test
   void aCircleOfAliasesReachesNoAddresses() {
     store.apply(store.put("a.example.", cname("b.example.")));
     store.apply(store.put("b.example.", cname("a.example.")));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
@@ -80,6 +81,31 @@ class ReferencesTest {
     assertThat(listed(planner.name("*.apps"))).containsExactly("a CNAME shop.apps");
     assertThat(listed(planner.name("dev"))).containsExactly("d MX mail.dev");
     assertThat(listed(planner.zone())).isEmpty();
+  }
+
+  @Test
+  void theRecordsOfAParentWithinAnotherZoneHaveReferencesAndAreReferences() {
+    planner.importZone(
+        address(planner.name("lb"), "192.0.2.1"), pointing("z", "MX", "10 mail.corp"));
+    ONE.node()
+        .zones()
+        .createZone(
+            CreateZoneRequest.newBuilder()
+                .setName(planner.name("corp"))
+                .setSoa(Planner.SOA)
+                .addApex(set(planner.name("corp"), "NS", "ns.invalid."))
+                .build());
+    String side = "@" + planner.zone();
+    ONE.node()
+        .recordSets()
+        .putRecordSets(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(set(planner.name("mail.corp") + side, "A", "192.0.2.25"))
+                .addRecordSets(set(planner.name("www.corp") + side, "CNAME", planner.name("lb")))
+                .build());
+
+    assertThat(listed(planner.name("mail.corp") + side)).containsExactly("z MX mail.corp");
+    assertThat(listed(planner.name("lb"))).containsExactly("www.corp" + side + " CNAME lb");
   }
 
   @Test

@@ -264,7 +264,8 @@ public final class ZoneView {
       }
       byName = zone.isPresent() ? byName.plus(apex, visible(zone.get())) : byName.minus(apex);
     }
-    return new Zones(byName, apexes, next.aliases(), next.hosts(), next.deleted());
+    return new Zones(
+        byName, apexes, next.aliases(), next.parentAliases(), next.hosts(), next.deleted());
   }
 
   /// A zone that was signed elsewhere stays whole, because its proofs would otherwise be invalid.

@@ -219,6 +219,11 @@ class AliasOriginsTest {
         indexed.aliases().equals(zones.aliases())
             ? next
             : new Zones(
-                next.byName(), next.apexes(), indexed.aliases(), next.hosts(), next.deleted());
+                next.byName(),
+                next.apexes(),
+                indexed.aliases(),
+                next.parentAliases(),
+                next.hosts(),
+                next.deleted());
   }
 }

@@ -100,7 +100,7 @@ public final class StateDelta {
                 var lastOverride,
                 var lastBackup,
                 var keepsParentRecordsHidden),
-            Zones(_, _, _, _, var deletedZones),
+            Zones(_, _, _, _, _, var deletedZones),
             var plans,
             var targets,
             var backends,

@@ -47,9 +47,10 @@ public final class ParentSide {
       return RecordSets.NONE;
     }
     boolean isGlue =
-        NameReferences.to(name, zones, Set.of(Reference.Kind.HOST))
-            .anyMatch(it ->
-                it.type().equals(RecordType.NS) && it.zone().equals(name.owner().outerZone()));
+        !name.owner().plain().isWildcard()
+            && NameReferences.to(name, zones, Set.of(Reference.Kind.HOST))
+                .anyMatch(it ->
+                    it.type().equals(RecordType.NS) && it.zone().equals(name.owner().outerZone()));
     return RecordSets.of(
         name.contents().asList().stream()
             .filter(set -> OF_DELEGATION.contains(set.type()) || (isGlue && set.type().isAddress()))

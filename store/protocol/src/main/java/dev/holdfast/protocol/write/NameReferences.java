@@ -7,20 +7,28 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.ReverseNames;
 import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.Hosts;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Reference.Kind;
+import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the live records that point to a name. Retirement and reverts spare such a name, and an
 /// operator sees the records before a deletion. All lookups use indexes, and the streams are lazy,
 /// so the cost follows the number of results that the caller takes.
 public final class NameReferences {
+
+  /// @param isMissing whether a target lacks records on the side of `name`
+  private record Search(
+      NameState name, Zones zones, Predicate<DomainName> isMissing, BooleanSupplier goesOn) {}
 
   private NameReferences() {}
 
@@ -30,22 +38,6 @@ public final class NameReferences {
   /// @param name with its records, as it stands before a deletion
   /// @param zones may already lack the name, and the names that are deleted with it
   public static Stream<Reference> to(NameState name, Zones zones, Set<Kind> kinds) {
-    return name.owner().isOuterSide()
-        ? toParentSide(name, zones, kinds)
-        : toName(name, zones, kinds);
-  }
-
-  /// Outsiders follow the records of other zones to the parent's side of a private zone. An ALIAS
-  /// and the records of the inner zone lead to the inner side.
-  private static Stream<Reference> toParentSide(NameState name, Zones zones, Set<Kind> kinds) {
-    DomainName owner = name.owner().plain();
-    DomainName inner = zones.enclosing(owner).orElseThrow().name();
-    return toName(new NameState(owner, name.zone(), name.endpoint()), zones, kinds)
-        .filter(it -> it.kind() != Kind.ALIAS && !it.zone().equals(inner))
-        .filter(it -> owner.isWildcard() || it.target().equals(owner));
-  }
-
-  private static Stream<Reference> toName(NameState name, Zones zones, Set<Kind> kinds) {
     return to(name, zones, kinds, () -> true);
   }
 
@@ -55,14 +47,38 @@ public final class NameReferences {
   /// @param goesOn is asked before each index entry that is examined, and ends the search if false
   public static Stream<Reference> to(
       NameState name, Zones zones, Set<Kind> kinds, BooleanSupplier goesOn) {
+    return name.owner().isOuterSide()
+        ? toParentSide(name, zones, kinds, goesOn)
+        : toName(new Search(name, zones, it -> zones.contents(it).isEmpty(), goesOn), kinds);
+  }
+
+  /// Outsiders follow the records of other zones to the parent's side of a private zone. An ALIAS
+  /// and the records of the inner zone lead to the inner side.
+  private static Stream<Reference> toParentSide(
+      NameState name, Zones zones, Set<Kind> kinds, BooleanSupplier goesOn) {
+    DomainName owner = name.owner().plain();
+    DomainName inner = zones.enclosing(owner).map(Zone::name).orElse(owner);
+    Optional<Zone> parent = zones.enclosing(name.owner());
+    Predicate<DomainName> isMissing =
+        target -> parent.map(it -> it.contents(target).isEmpty()).orElse(true);
+    NameState plain = new NameState(owner, name.zone(), name.endpoint());
+    return toName(new Search(plain, zones, isMissing, goesOn), kinds)
+        .filter(it -> it.kind() != Kind.ALIAS && !it.zone().equals(inner))
+        .filter(it -> owner.isWildcard() || it.target().equals(owner));
+  }
+
+  /// CNAME and ALIAS records share an index, which is passed only once for both.
+  private static Stream<Reference> toName(Search search, Set<Kind> kinds) {
     return Arrays.stream(Kind.values())
-        .filter(kinds::contains)
+        .filter(kind -> kinds.contains(kind) && !(kind == Kind.ALIAS && kinds.contains(Kind.CNAME)))
         .flatMap(kind ->
             switch (kind) {
-              case CNAME, ALIAS -> aliases(name, zones, goesOn).filter(it -> it.kind() == kind);
-              case HOST -> hosts(name, zones, goesOn);
-              case POINTER -> pointers(name, zones);
-              case ADDRESS -> addresses(name, zones);
+              case CNAME, ALIAS ->
+                  aliases(search, search.zones().aliases()).filter(it -> kinds.contains(it.kind()));
+              case PARENT_CNAME -> parentCnames(search);
+              case HOST -> hosts(search);
+              case POINTER -> pointers(search.name(), search.zones());
+              case ADDRESS -> addresses(search.name(), search.zones());
             });
   }
 
@@ -78,44 +94,53 @@ public final class NameReferences {
             .isPresent();
   }
 
-  private static Stream<Reference> aliases(NameState name, Zones zones, BooleanSupplier goesOn) {
-    DomainName owner = name.owner();
+  private static Stream<Reference> aliases(Search search, Aliases index) {
+    DomainName owner = search.name().owner();
     Stream<DomainName> targets =
         Stream.concat(
                 owner.isWildcard()
-                    ? zones.aliases().answeredBy(owner, zones, goesOn)
+                    ? index.answeredBy(owner, search.isMissing(), search.goesOn())
                     : Stream.of(owner),
-                answersBelow(name) ? zones.aliases().lazyTargetsWithin(owner) : Stream.empty())
+                answersBelow(search.name()) ? index.lazyTargetsWithin(owner) : Stream.empty())
             .distinct();
     return targets
         .flatMap(target ->
-            zones.aliases().leadingTo(target).stream().map(alias -> alias(target, zones.at(alias))))
-        .takeWhile(_ -> goesOn.getAsBoolean());
+            index.leadingTo(target).stream().map(alias -> alias(target, search.zones().at(alias))))
+        .takeWhile(_ -> search.goesOn().getAsBoolean());
   }
 
   private static Reference alias(DomainName target, NameState alias) {
     DomainName zone = alias.zone().orElseThrow().name();
+    DomainName owner = alias.owner().plain();
+    Kind ofCname = alias.owner().isOuterSide() ? Kind.PARENT_CNAME : Kind.CNAME;
     return alias.definition().aliases().stream()
         .filter(it -> it.target().equals(target))
         .findFirst()
-        .map(it -> new Reference(target, alias.owner(), zone, it.type(), Kind.ALIAS))
-        .orElseGet(() -> new Reference(target, alias.owner(), zone, RecordType.CNAME, Kind.CNAME));
+        .map(it -> new Reference(target, owner, zone, it.type(), Kind.ALIAS))
+        .orElseGet(() -> new Reference(target, owner, zone, RecordType.CNAME, ofCname));
   }
 
-  private static Stream<Reference> hosts(NameState name, Zones zones, BooleanSupplier goesOn) {
-    DomainName owner = name.owner();
+  /// Clients that get the parent's records within a zone never get those of that zone.
+  private static Stream<Reference> parentCnames(Search search) {
+    Zones zones = search.zones();
+    Optional<DomainName> own = search.name().zone().map(Zone::name);
+    return aliases(search, zones.parentAliases())
+        .filter(it -> !zones.enclosing(it.owner()).map(Zone::name).equals(own));
+  }
+
+  private static Stream<Reference> hosts(Search search) {
+    DomainName owner = search.name().owner();
+    Hosts index = search.zones().hosts();
     if (owner.isWildcard()) {
-      return zones
-          .hosts()
+      return index
           .within(owner.parent().orElseThrow())
-          .takeWhile(_ -> goesOn.getAsBoolean())
-          .filter(it -> it.target().equals(owner) || zones.contents(it.target()).isEmpty());
+          .takeWhile(_ -> search.goesOn().getAsBoolean())
+          .filter(it -> it.target().equals(owner) || search.isMissing().test(it.target()));
     }
-    return zones
-        .hosts()
+    return index
         .within(owner)
-        .takeWhile(it -> answersBelow(name) || it.target().equals(owner))
-        .takeWhile(_ -> goesOn.getAsBoolean());
+        .takeWhile(it -> answersBelow(search.name()) || it.target().equals(owner))
+        .takeWhile(_ -> search.goesOn().getAsBoolean());
   }
 
   private static Stream<Reference> pointers(NameState name, Zones zones) {

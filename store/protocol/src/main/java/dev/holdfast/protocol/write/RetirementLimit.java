@@ -53,7 +53,8 @@ final class RetirementLimit {
         if (isOfOrphans || guarded.contains(update.owner())) {
           permissionFor(update)
               .ifPresent(permission -> {
-                if (isTarget(update, draft.zones())) {
+                if (isTarget(update, draft.zones())
+                    || (isOfOrphans && isTargetOfParent(update, draft.zones()))) {
                   refusals.add(new Refusal.StillATarget(update.owner()));
                 } else if (state.sources().haveOnItsSide(update.before(), state.zones())) {
                   refusals.add(new Refusal.StillInFiles(update.owner()));
@@ -122,12 +123,25 @@ final class RetirementLimit {
             .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(update.owner()));
   }
 
+  /// The state does not know whether any client gets a parent's CNAME, so such a record does not
+  /// hold up a direct deletion.
+  private boolean isTargetOfParent(EndpointUpdate update, Zones after) {
+    return state.has(Feature.PARENT_ORPHANS)
+        && NameReferences.to(update.before(), after, Set.of(Reference.Kind.PARENT_CNAME))
+            .findAny()
+            .isPresent();
+  }
+
   /// Whether a record points to the name, or to a name that it answers for. This does not hold up a
   /// direct deletion, because Terraform changes a TTL by a deletion and an addition.
   private static boolean isHost(EndpointUpdate update, Zones after) {
-    return NameReferences.to(update.before(), after, Set.of(Reference.Kind.HOST))
-        .findAny()
-        .isPresent();
+    boolean keepsGlue =
+        update.owner().isOuterSide()
+            && (update.contents().has(RecordType.A) || update.contents().has(RecordType.AAAA));
+    return !keepsGlue
+        && NameReferences.to(update.before(), after, Set.of(Reference.Kind.HOST))
+            .findAny()
+            .isPresent();
   }
 
   /// `zones` with the retired names taken from their budgets.

@@ -121,6 +121,7 @@ public final class CatalogZone {
                 zones.byName().plus(name, zone()),
                 apexes,
                 zones.aliases(),
+                zones.parentAliases(),
                 zones.hosts(),
                 zones.deleted());
     return new View(zones, with);

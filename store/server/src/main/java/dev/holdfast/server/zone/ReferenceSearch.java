@@ -31,7 +31,7 @@ final class ReferenceSearch {
 
   /// Hosts are first, so that many aliases cannot push the one MX record out of the list.
   private static final List<Kind> ORDER =
-      List.of(Kind.HOST, Kind.CNAME, Kind.ALIAS, Kind.POINTER, Kind.ADDRESS);
+      List.of(Kind.HOST, Kind.CNAME, Kind.PARENT_CNAME, Kind.ALIAS, Kind.POINTER, Kind.ADDRESS);
 
   private final State state;
   private final Zones zones;
@@ -97,7 +97,7 @@ final class ReferenceSearch {
 
   /// A delegation that points to its own glue does not depend on itself.
   private boolean dependsOn(Reference reference, NameState name) {
-    return reference.target().equals(name.owner())
+    return reference.target().equals(name.owner().plain())
         || (!reference.owner().equals(name.owner())
             && NameReferences.reaches(reference, name, zones));
   }
@@ -105,7 +105,7 @@ final class ReferenceSearch {
   private static ReferenceKind message(Kind kind) {
     return switch (kind) {
       case HOST -> ReferenceKind.REFERENCE_KIND_HOST;
-      case CNAME -> ReferenceKind.REFERENCE_KIND_CNAME;
+      case CNAME, PARENT_CNAME -> ReferenceKind.REFERENCE_KIND_CNAME;
       case ALIAS -> ReferenceKind.REFERENCE_KIND_ALIAS;
       case POINTER -> ReferenceKind.REFERENCE_KIND_POINTER;
       case ADDRESS -> ReferenceKind.REFERENCE_KIND_ADDRESS;
