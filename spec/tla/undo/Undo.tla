@@ -299,10 +299,12 @@ InRollOut(undone, whole) ==
            {r \in waiting : \E s \in undone : (r.type = s.type /\ r.value = s.value) \/ plans[r.plan].commit \in whole})
 
 (* The mark takes only rejected values from a waiting plan, so that a      *)
-(* correction in it still counts as a change of the files.                 *)
+(* correction in it still counts as a change of the files.  So does one    *)
+(* that a put of another record set has overtaken.                         *)
 MarkAfterRollBack(n, wanted, rejections) ==
     LET wrong   == Against(rejections, n, Coming(n))
-        planned == Taking(Planned(n), IF CorrectionIsUnmarked THEN wrong ELSE Types, Coming(n))
+        stale   == If(OvertakenIsUnmarked, Differing(Has(n), wanted) \ live[n].mark.types)
+        planned == Taking(Taking(Planned(n), stale, Has(n)), IF CorrectionIsUnmarked THEN wrong ELSE Types, Coming(n))
         types   == Differing(Has(n), wanted) \cup live[n].mark.types \cup wrong
     IN  Mark(planned, types \cap Differing(planned, wanted), wanted)
 
@@ -358,8 +360,7 @@ KindOf(types) == IF types = Types THEN "roll back name" ELSE "roll back type"
 
 (* An operator undoes the last edit of a name, or of one of its record     *)
 (* sets.  During a rollout, that also means the names that wait for the    *)
-(* same value.  If a put has overruled the newest commit at the name, the  *)
-(* undo of a put is another such manual change.                            *)
+(* same value.                                                             *)
 RollBackName(n, types) ==
     /\ Act(KindOf(types)) /\ EditsOf(n, types) # <<>>
     /\ LET edit    == EditsOf(n, types)[1]
@@ -368,13 +369,10 @@ RollBackName(n, types) ==
                            /\ \E p \in Waiting(m) : Stated(p)[t] = edit.is[t]
            meant   == If(edit.by \in DOMAIN plans,
                          UNION {{<<m, t, edit.is[t]>> : m \in {m \in Names : m = n \/ Awaits(m, t)}} : t \in changed})
-           IsLatePut(it) == it.by = ByPut /\ it.to \in DOMAIN plans /\ plans[it.to].commit = commit
-           byHand  == If(edit.by = ByPut /\ \E it \in Range(live[n].history) : IsLatePut(it),
-                         {n} \X (changed \cap Differing(edit.was, Repo[commit])))
        IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)], rollOut.copies,
                        If(edit.by \in DOMAIN plans, Rejections(n, changed, Has(n), edit.by)), {}, {})
            /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup meant,
-                                     !.overruled = @ \cup InFiles(meant \cup Removed) \cup byHand]
+                                     !.overruled = @ \cup InFiles(meant \cup Removed)]
 
 (* The gate fails, or an operator aborts the rollout.                      *)
 AbortRollOut ==

@@ -11,7 +11,8 @@ ASSUME Without \subseteq
       "abort holds zone", "repeat stands for plan", "carried is restored",
       "overtaken is unfinished", "late is unfinished", "overtaken is carried",
       "given back is carried", "undo is no origin", "other sets pass",
-      "correction is unmarked", "marks are by set",
+      "correction is unmarked", "overtaken is unmarked",
+      "marks are by set",
       "correction ends rejection", "only newer corrects",
       "give-back ends rejection", "freeze stops plans",
       "failover passes freeze", "repair passes freeze",
@@ -76,6 +77,9 @@ OtherSetsPass == "other sets pass" \notin Without
 
 \* The mark leaves out a correction that waits.
 CorrectionIsUnmarked == "correction is unmarked" \notin Without
+
+\* Neither does it mark a correction that a put of another record set has overtaken.
+OvertakenIsUnmarked == "overtaken is unmarked" \notin Without
 
 \* A mark ends only at the record sets that the files change.
 MarksAreBySet == "marks are by set" \notin Without

@@ -72,6 +72,7 @@ class ModuleComparisonIT {
     "Undo_twice,          EnactPlan RollBackPlan RollBackName",
     "Undo_given_back,     RollBackPlan",
     "Undo_carried,        RollBackPlan",
+    "Undo_corrected,      RollBackPlan",
     "Repairs,             Refresh EnactPlan Put RollBack",
     "Drains,              Drain Undrain"
   })

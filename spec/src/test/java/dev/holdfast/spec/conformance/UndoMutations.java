@@ -123,6 +123,14 @@ final class UndoMutations {
             "RollBackPlan",
             edit("protocol/plans/PlanEdits.java", "|| wasStillWanted(name, edit, later)", "")),
         Mutation.in(
+            "Undo_corrected",
+            "an overtaken correction marked",
+            "RollBackPlan",
+            edit(
+                "protocol/write/Provenances.java",
+                "state.has(Feature.OVERTAKEN_CORRECTIONS)",
+                "false")),
+        Mutation.in(
             "Undo_carried",
             "a value that was carried after a give-back not restored",
             "RollBackPlan",

@@ -241,7 +241,10 @@ public enum Feature {
 
   /// The rollback of a plan also undoes its value where a later commit has brought it, after a put
   /// was given back.
-  GIVEN_BACK_VALUES(10);
+  GIVEN_BACK_VALUES(10),
+
+  /// A rollback does not keep out a correction that a put of another record set has overtaken.
+  OVERTAKEN_CORRECTIONS(10);
 
   private final int format;
 

@@ -116,7 +116,7 @@ public final class Provenances {
   }
 
   /// The mark takes only rejected values from a waiting plan, so that a correction in it still
-  /// counts as a change of the files.
+  /// counts as a change of the files. So does one that a put of another record set has overtaken.
   private Provenance afterRollBack(NameState before, Wanted contents) {
     Provenance earlier = before.provenance();
     Optional<Plan.Sealed> overtaken =
@@ -128,6 +128,11 @@ public final class Provenances {
     List<RecordType> types = new ArrayList<>(known.differing(contents));
     if (earlier instanceof Provenance.ByHand edit) {
       known = edit.wanted();
+      if (state.has(Feature.OVERTAKEN_CORRECTIONS)) {
+        List<RecordType> unmarked = new ArrayList<>(types);
+        unmarked.removeAll(edit.types());
+        known = known.taking(unmarked, before.wanted()).orElse(known);
+      }
       types.addAll(edit.types());
     }
     Wanted files = overtaken.map(plan -> plan.contents().wanted(before.owner())).orElse(known);
