@@ -89,7 +89,7 @@ final class FailOverBugs {
                 "a planner of another zone costs a silent one its votes",
                 VERDICTS,
                 edit(VOTING, " && ballot.voteOf(observer).isPresent()", ""))
-            .from(68),
+            .from(107),
         Mutation.of(
                 "a planner keeps its vote on a check that it has removed",
                 VERDICTS,
@@ -137,7 +137,7 @@ final class FailOverBugs {
                 "a check with an edited schedule begins without votes",
                 VERDICTS,
                 edit(VOTING, "inherit(backend.check());", ""))
-            .from(8),
+            .from(86),
         Mutation.of(
                 "the leader forgets a verdict that a name uses",
                 VERDICTS,
@@ -150,7 +150,7 @@ final class FailOverBugs {
                 "no verdict is ever forgotten",
                 ROOM,
                 edit(PROTOCOL + "protocol/refresh/UnusedChecks.java", "unused.add(check);", ""))
-            .from(8),
+            .from(9),
         Mutation.of(
                 "each failover stays in the history",
                 ROOM,
@@ -196,7 +196,7 @@ final class FailOverBugs {
                     WRITE + "GuardCheck.java",
                     "failsClosed && overrides.mayFailClosed(name)",
                     "failsClosed"))
-            .from(8),
+            .from(23),
         Mutation.of(
                 "the permission to fail closed lets a plan empty a name",
                 List.of("never empty"),

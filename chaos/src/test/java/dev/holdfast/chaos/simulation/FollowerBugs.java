@@ -48,6 +48,6 @@ final class FollowerBugs {
                     SERVER + "planner/DefinitionFeed.java",
                     "it.unsealed().forEach(plan -> addWaiting(plan, before, seen));",
                     ""))
-            .from(44));
+            .from(88));
   }
 }

@@ -82,7 +82,7 @@ final class ProtectionBugs {
                     ".isBy(rule, state)",
                     ".isBy(rule, state) && !(writer instanceof Writer.Refresh && live.at(owner).definition().isEmpty())"),
                 edit(WRITE + "AnswerWriter.java", "!mayBreakGuard", "definition.isEmpty()"))
-            .from(61),
+            .from(66),
         Mutation.of(
             "a name that answers with dead addresses counts as degraded",
             TRUTH,
@@ -124,7 +124,7 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/sources/RevertedNames.java",
                     "&& NewNames.isAdded(name, last.generation())",
                     ""))
-            .from(18),
+            .from(51),
         Mutation.of(
                 "truncated files retire names",
                 RETIREMENT,
@@ -132,7 +132,7 @@ final class ProtectionBugs {
                     MARKED,
                     "|| missing.byPermission().get(permission.get().suffix()) > permission.get().terms().budget()",
                     ""))
-            .from(24));
+            .from(33));
   }
 
   private static List<Mutation> ofPermissions() {

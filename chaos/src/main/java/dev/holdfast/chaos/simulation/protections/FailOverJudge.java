@@ -199,7 +199,14 @@ final class FailOverJudge {
       NameCondition condition = conditions.get(name.owner());
       boolean isReported = condition != null && ALARMING.contains(condition.kind());
       isBad |= Catalogue.FAMILIES.stream().anyMatch(family -> isBadAlias(view, name, family));
-      if (isBad != isReported) {
+      // The manual gives an ALIAS whose target has no address the condition `unchecked`.
+      if (isBad != isReported
+          && !world.exempts(
+              Situation.ALIAS_WITHOUT_TARGET,
+              condition != null
+                  && condition.kind() == NameCondition.Kind.UNCHECKED
+                  && name.wanted().get(RecordType.A) instanceof Stated.Alias(String target, _)
+                  && hasNoAddress(view, name, target))) {
         throw Property.TRUTH.broken(
             "the condition of a name is wrong", name, condition, world.dead());
       }
@@ -436,8 +443,12 @@ final class FailOverJudge {
       List<String> added = answer.stream().filter(value -> !earlier.contains(value)).toList();
       if ((act.isEnactment() || act.isUndo())
           && added.stream().anyMatch(this::isUnchecked)
-          && losesWorkingValue(act, earlier)
-          && !world.exempts(Situation.UNCHECKED_UNDO, act.isUndo())) {
+          && losesWorkingValue(act, earlier, answer)
+          && !world.exempts(Situation.UNCHECKED_UNDO, act.isUndo())
+          && !world.exempts(
+              Situation.UNCHECKED_RULE_OF_PERSON,
+              act.plan().orElseThrow().author() != Act.Author.PLANNER
+                  && !losesWorkingValue(act, earlier, name.answer(type)))) {
         throw broken(Property.FAIL_OVER, "an edit replaces a working value with an unchecked one");
       }
       if (act.isEnactment()
@@ -496,10 +507,10 @@ final class FailOverJudge {
           && old.members().contains(value));
     }
 
-    private boolean losesWorkingValue(Act act, Set<String> earlier) {
+    private boolean losesWorkingValue(Act act, Set<String> earlier, Set<String> next) {
       return act.before().at(name.owner()).wanted().get(type) instanceof Stated.Pooled old
           && earlier.stream()
-              .filter(value -> !answer.contains(value) && drainOf(value) == World.Drained.NO)
+              .filter(value -> !next.contains(value) && drainOf(value) == World.Drained.NO)
               .map(value -> old.probe(value))
               .anyMatch(probe ->
                   !world.isFoundDown(name.owner(), probe)

@@ -341,7 +341,7 @@ final class LimitJudge {
     }
     return plan.inAtomicPlans().contains(owner)
         || chronicle.plans().headMap(plan.generation()).reversed().values().stream()
-            .filter(it -> it.names().contains(owner))
+            .filter(it -> !it.plan().isManual() && it.names().contains(owner))
             .findFirst()
             .filter(it ->
                 !it.plan().isSameChangeAs(plan)

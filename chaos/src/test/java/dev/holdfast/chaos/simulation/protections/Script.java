@@ -74,7 +74,11 @@ final class Script {
   }
 
   void write(String labels, Map<RecordType, Stated> entry) {
-    names(labels).forEach(owner -> entries.put(owner, new TreeMap<>(entry)));
+    write(names(labels).toList(), entry);
+  }
+
+  void write(List<DomainName> owners, Map<RecordType, Stated> entry) {
+    owners.forEach(owner -> entries.put(owner, new TreeMap<>(entry)));
     agents.publish(files());
   }
 
