@@ -110,7 +110,7 @@ final class FailOverBugs {
                     VOTING,
                     ".equals(Optional.of(ReporterSession.SESSION_TIMEOUT))",
                     ".equals(Optional.of(Duration.ofDays(1)))"))
-            .from(68),
+            .from(542),
         Mutation.of(
                 "ballots do not follow a change of roles",
                 VERDICTS,

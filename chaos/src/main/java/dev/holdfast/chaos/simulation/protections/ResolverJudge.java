@@ -136,7 +136,8 @@ final class ResolverJudge {
                 && ClosingJudge.endsAtClosedName(act.after(), owner))
         || world.exempts(
             Situation.EMPTIED_BY_OVERRIDE,
-            act.overrides().stream().anyMatch(id -> world.lifts(id, NeverEmpty.RULE, owner)))
+            act.overrides().stream()
+                .anyMatch(id -> world.isForOnePlan(id) && world.lifts(id, NeverEmpty.RULE, owner)))
         || world.exempts(Situation.WILDCARD_HIDDEN, losesWildcard(act, owner));
   }
 

@@ -203,7 +203,7 @@ public enum Situation implements Counted {
       "The name, its wildcard or the target of its CNAME has the permission for that."),
   EMPTIED_BY_OVERRIDE(
       "names that lost their last address under an override",
-      "An operator has lifted never-empty at that name."),
+      "An operator has lifted never-empty at that name for that plan."),
   WILDCARD_HIDDEN(
       "names that lost the address of their wildcard to a new name",
       "The name was in another plan or slice than the new one, or in none."),

@@ -286,6 +286,10 @@ final class World extends RunContext<Situation> {
         && grant.command.endpoints().contains(name);
   }
 
+  boolean isForOnePlan(long override) {
+    return overrides.get(override).command.plan() != 0;
+  }
+
   List<Command.Held> freezes() {
     return List.copyOf(freezes);
   }

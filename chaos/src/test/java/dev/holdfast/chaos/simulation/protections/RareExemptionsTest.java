@@ -189,7 +189,7 @@ public class RareExemptionsTest {
   private void votesNotInherited() {
     run = new Script(3);
     Stated.Pooled record = pool(site(2, 2));
-    commit("n1", record.withOtherSchedule());
+
     run.agents.enableAccess();
     for (int number = 0; number < 3; number++) {
       run.agents.planner(number).toggleRole(new Scope.OneZone(number < 2 ? SHOP : Catalogue.BRAND));
@@ -199,6 +199,8 @@ public class RareExemptionsTest {
     run.write(List.of(other), Map.of(RecordType.A, record));
     run.operator.submit(run.files(), other::equals);
     run.agents.rest();
+    run.write("n1", record.withOtherSchedule());
+    submit("n1");
     run.write("n1", record);
     submit("n1");
   }
