@@ -577,6 +577,29 @@ class RecordsIT {
   }
 
   @Test
+  void aDeletionThatWouldEmptyTooManyAliasesSaysWhatToDo() {
+    String zone = "aliased.example.";
+    admin.zones().create(NewZone.request(zone, List.of("ns1.example."), 3600).build());
+    data.put("hub." + zone, "192.0.2.1");
+    PutRecordSetsRequest.Builder aliases = PutRecordSetsRequest.newBuilder();
+    IntStream.range(0, 1000)
+        .forEach(i ->
+            aliases
+                .addRecordSetsBuilder()
+                .setName("a" + i + "." + zone)
+                .setType("CNAME")
+                .setTtlSeconds(60)
+                .addValues("hub." + zone));
+    admin.recordSets().put(aliases.build());
+    open(ada, "endpoint/hub." + zone);
+
+    press(page, "Delete the name");
+
+    assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("more than 1000 names");
+    assertThat(field("Reason")).hasCount(0);
+  }
+
+  @Test
   void writesDespiteAWarningOnlyAfterItsConfirmation() {
     String name = "pasted." + WORK;
     data.put(name, "192.0.2.1");

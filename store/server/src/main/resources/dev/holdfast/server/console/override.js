@@ -10,6 +10,9 @@ const HOUR = 3600;
 const REFUSALS_SHOWN = 20;
 const NAMES_SHOWN = 10;
 
+// The limit of the API for one override.
+const MAX_NAMES = 1000;
+
 // The change follows its override at once. If the page is closed between the two, nothing else ends the override.
 const VALIDITY_FOR_ONE_CHANGE = '30s';
 
@@ -108,6 +111,10 @@ export async function previewPastGuards(tryWith, { mayOverride = true, deleted =
     const others = endpoints.filter(name => !changeable.includes(name));
     if (others.length > 0) {
       return { tried, notice: withoutRole(all, others) };
+    }
+    if (neededBy(all).endpoints.length > MAX_NAMES) {
+      const message = `Guards protect more than ${MAX_NAMES} names from this change, such as ${endpoints[0]} Change or delete those names first, in smaller parts.`;
+      return { tried, notice: problem({ message }) };
     }
     lifted = all;
     tried = await tryWith(neededBy(lifted));
