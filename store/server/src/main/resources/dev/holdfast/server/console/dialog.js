@@ -112,7 +112,7 @@ const warningBox = (warnings = [], asks) =>
     { class: 'warnings', role: 'group', 'aria-label': 'Warnings', key: warnings.join() },
     strong({}, warnings.length === 1 ? 'Warning' : `${warnings.length} warnings`),
     ul(
-      {},
+      { tabindex: 0 },
       warnings.map(text => li({}, withoutLabel(text))),
     ),
     asks &&

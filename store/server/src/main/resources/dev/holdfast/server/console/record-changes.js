@@ -4,7 +4,7 @@ import { prepare } from './actions.js';
 import { ApiError } from './api.js';
 import { deleteStep } from './deletion.js';
 import { comparison, conflict, has, planFilesNote, planFilesPlace, policyOf, precondition, readName, recordSetOf } from './live-name.js';
-import { counted, problem, tags } from './parts.js';
+import { problem, tags } from './parts.js';
 import { h } from './preact.js';
 import { keepsPolicy, newDraft, RecordEditor, readDraft, wanted } from './record-editor.js';
 import { undoOf } from './rollback.js';
@@ -151,11 +151,7 @@ async function addition(typed, draft, back, retries = 0) {
   }
   const ttlSeconds = draft.isTtlTyped ? typed.ttlSeconds : live.ttlSeconds;
   const set = withEntries({ name, type, ttlSeconds }, [...entriesOf(live), ...added], live.weights || typed.weights);
-  const intro = p(
-    {},
-    `The record set keeps its ${counted(live.values.length, 'other value')}`,
-    draft.isTtlTyped ? '.' : `, and its TTL of ${ttlSeconds || 0} s.`,
-  );
+  const intro = p({}, 'The record set keeps its other values', draft.isTtlTyped ? '.' : `, and its TTL of ${ttlSeconds || 0} s.`);
   return putValues(base, set, retries, again, { ...heading, intro });
 }
 
@@ -178,6 +174,6 @@ export async function removeStep(name, type, value, retries = 0) {
   if (left.length === 0) {
     return deleteStep([{ name, type }]);
   }
-  const intro = p({}, `The record set keeps its ${counted(left.length, 'other value')}.`);
+  const intro = p({}, 'The record set keeps its other values.');
   return putValues(base, withEntries({ ...live, name }, left, live.weights), retries, count => removeStep(name, type, value, count), { ...heading, intro });
 }
