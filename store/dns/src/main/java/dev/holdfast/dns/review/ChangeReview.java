@@ -7,7 +7,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Reference;
+import dev.holdfast.zone.Reference.Kind;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
@@ -41,6 +41,9 @@ public final class ChangeReview {
   /// have as many references as the store has names, and the first ones show the mistake.
   private static final int MAX_AFFECTED = 10_000;
 
+  /// The search for the references of a wildcard passes over all targets below its parent.
+  private static final int MAX_EXAMINED = 10 * MAX_AFFECTED;
+
   private final Zones zones;
   private final SortedTable<DomainName, ?> changed;
   private final LiveNames before;
@@ -51,6 +54,7 @@ public final class ChangeReview {
   private final SortedSet<DomainName> affected = new TreeSet<>();
   private final Map<DomainName, Optional<DoubledZoneName>> doubled = new HashMap<>();
   private int followed;
+  private int examined;
 
   /// @param zones before the change
   /// @param changed the names that the change writes; the values mean nothing
@@ -246,12 +250,24 @@ public final class ChangeReview {
     if (changesCut) {
       note(zone.answeringBelow(name.owner().plain()).map(it -> zones.nameIn(zone.name(), it)));
     }
-    if (changesCut || !RecordReview.hasAddress(next)) {
-      NameState plain = new NameState(name.owner().plain(), name.zone(), name.endpoint());
+    if (changesCut || mayFailAsTarget(old, next)) {
+      // With its records, an apex or a delegation would stand for all targets below it.
+      NameState target =
+          new NameState(name.owner().plain(), name.zone(), name.endpoint().filter(_ -> changesCut));
+      // Any records satisfy an alias, and many aliases must not use up the limit before one MX.
+      Set<Kind> kinds = changesCut || next.isEmpty() ? Kind.DEPENDENT : Set.of(Kind.HOST);
       note(
-          NameReferences.to(plain, zones, Reference.Kind.DEPENDENT)
+          NameReferences.to(target, zones, kinds, () -> examined++ < MAX_EXAMINED)
               .map(it -> zones.nameIn(it.zone(), it.owner())));
     }
+  }
+
+  /// Whether a record that points to the name can get a warning that it did not have.
+  private static boolean mayFailAsTarget(Wanted old, Wanted next) {
+    return !RecordReview.hasAddress(next)
+        && (RecordReview.hasAddress(old)
+            || old.isEmpty() != next.isEmpty()
+            || old.has(RecordType.CNAME) != next.has(RecordType.CNAME));
   }
 
   private void note(Stream<DomainName> names) {

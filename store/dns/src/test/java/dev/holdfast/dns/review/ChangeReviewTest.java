@@ -17,6 +17,7 @@ import dev.holdfast.zone.Zones;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,51 @@ class ChangeReviewTest {
   void theDeletionOfAPopularTargetFollowsALimitedNumberOfReferences() {
     assertThat(review(withAliases(10_100, "mail"), "mail.example.", null, null, _ -> true))
         .hasSize(10_000);
+  }
+
+  /// The review asks whether a target is readable whenever it looks one up.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          example.     | NS    | ns2.example.net.
+          www.example. | CNAME | mail.example.
+          """)
+  void aChangeThatCannotBreakReferencesFollowsNone(String name, String type, String value) {
+    AtomicInteger lookups = new AtomicInteger();
+
+    var _ = review(withAliases(500, "www"), name, type, value, _ -> lookups.incrementAndGet() > 0);
+
+    assertThat(lookups).hasValueLessThan(50);
+  }
+
+  @Test
+  void aChangeOfTheApexDoesNotHideADeletedTargetInALargeZone() {
+    Zones zones = withAliases(10_100, "web");
+    DomainName apex = DomainName.of("example.");
+    RecordSet servers =
+        RecordSet.of(RecordType.NS, 300, RdataText.parse(RecordType.NS, "ns.example.net."));
+    var changed =
+        SortedTable.<DomainName, Wanted>empty()
+            .plus(apex, Wanted.of(RecordSets.of(servers)))
+            .plus(DomainName.of("mail.example."), Wanted.NONE);
+    List<Warning> warnings = new ArrayList<>();
+
+    new ChangeReview(zones, changed, changed::get, _ -> true, _ -> false).run(warnings::add);
+
+    assertThat(warnings)
+        .extracting(it -> it.owner().toString())
+        .containsExactly("a.example.", "b.example.");
+  }
+
+  @Test
+  void manyAliasesDoNotHideTheMxOfATargetThatBecomesACname() {
+    Zones zones = withAliases(10_100, "web");
+
+    assertThat(review(zones, "web.example.", "CNAME", "cdn.example.net.", _ -> true))
+        .extracting(Warning::check)
+        .containsExactly(Check.TARGET_IS_CNAME);
   }
 
   private static Zones withAliases(int count, String target) {
