@@ -285,6 +285,22 @@ class RecordChecksIT {
         .isEqualTo(expected);
   }
 
+  /// No file can state this mistake, and `never-empty` refuses it before the review.
+  @Test
+  void theDeletionOfTheApexNsDoesNotLookHarmless() throws Exception {
+    String zone = newZone();
+    String[] delete = {"records", "delete", zone, "NS", "--reason", "tidy"};
+    String withoutNs = write(zone + "yaml", "'': {type: MX, value: '10 mx.example.net.'}\n");
+
+    assertThat(run(delete).err())
+        .contains("Every name of the zone depends on")
+        .doesNotContain("No record in the store");
+    assertThat(run(delete, "--grant-override", FAIL).err()).contains("(last-ns-removed, ");
+    assertThat(run("plan", "diff", withoutNs).succeeded().err()).doesNotContain("last NS");
+    assertThat(checksInHeader(json(run(delete, "--grant-override", "--output", "json"))))
+        .containsExactly("last-ns-removed");
+  }
+
   @ParameterizedTest
   @MethodSource("mistakes")
   void everyWriteWarnsOfAMistakeAndMakesIt(Mistake mistake) throws Exception {

@@ -17,6 +17,7 @@ import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.OverrideAdvice;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.NodeTraffic;
@@ -123,6 +124,10 @@ record DeletionAdvice(HoldfastClient client, RecordSetKey deleted) {
               + searchAdvice(deleted.getName()));
     }
     ReferenceList list = response.getReferences(0);
+    if (deletesNameServersOfZone(response)) {
+      return List.of(
+          "Every name of the zone depends on the NS records of its apex " + list.getName());
+    }
     List<String> listed =
         list.getRecordSetsList().stream()
             .filter(it -> !isDeletedToo(it, list.getName()))
@@ -146,6 +151,11 @@ record DeletionAdvice(HoldfastClient client, RecordSetKey deleted) {
       lines.add("  There may be more. " + searchAdvice(list.getName()));
     }
     return lines;
+  }
+
+  private boolean deletesNameServersOfZone(GetRecordSetsResponse response) {
+    return response.getEndpointsList().stream().anyMatch(it -> it.getName().equals(it.getZone()))
+        && (deleted.getType().isEmpty() || TypeText.parse(deleted.getType()).equals(RecordType.NS));
   }
 
   private static String searchAdvice(String name) {

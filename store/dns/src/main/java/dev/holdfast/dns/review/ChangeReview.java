@@ -100,6 +100,7 @@ public final class ChangeReview {
       }
       compare(name, next, disclosed);
       checkLastMx(name, next, disclosed);
+      checkLastNs(name, next, disclosed);
       follow(name, next);
     }
     for (DomainName owner : affected) {
@@ -237,6 +238,23 @@ public final class ChangeReview {
               "",
               "%s loses its last MX record, so its mail no longer reaches its mail servers; if it receives no mail, put the null MX '0 .'",
               owner));
+    }
+  }
+
+  /// `never-empty` refuses this too, but one override lifts that guard for every deletion alike.
+  private static void checkLastNs(NameState name, Wanted next, Consumer<Warning> warnings) {
+    DomainName apex = name.zone().orElseThrow().name();
+    if (name.owner().equals(apex)
+        && name.contents().has(RecordType.NS)
+        && !next.has(RecordType.NS)) {
+      warnings.accept(
+          Warning.of(
+              Check.LAST_NS_REMOVED,
+              apex,
+              RecordType.NS,
+              "",
+              "the zone %s loses its last NS record, so secondaries reject the zone and resolvers may fail for all its names; replace the name servers instead",
+              apex));
     }
   }
 
