@@ -73,13 +73,13 @@ final class DeadEditJudge {
     }
   }
 
-  /// A value that becomes static is as dead as its last check has found it. An abort may also
-  /// restore the checks at the target of an ALIAS.
+  /// A value that becomes static is as dead as its last check has found it. The same command may
+  /// also change the checks at the target of an ALIAS.
   private boolean isDead(Act act, View.Name was, View.Name name, Value value) {
     return name.wanted().get(value.type) instanceof Stated.Fixed
         ? world.isFoundDown(act.before(), was, value.type, value.text)
         : world.isFoundDown(act.before(), name, value.type, value.text)
-            && (!act.isAbort() || world.isFoundDown(act.after(), name, value.type, value.text));
+            && world.isFoundDown(act.after(), name, value.type, value.text);
   }
 
   private boolean hasVerdict(View.Name name, RecordType type, String value) {

@@ -72,6 +72,17 @@ record PlanFiles(
     return new PlanFiles(namespace, new TreeMap<>(entries), seconds);
   }
 
+  /// No plan carries the SOA, so files that differ only there make the same change.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PlanFiles files && entries.equals(files.entries);
+  }
+
+  @Override
+  public int hashCode() {
+    return entries.hashCode();
+  }
+
   /// Makes the entries of the reverse zone follow the addresses of the machines.
   void expectPointers() {
     entries.keySet().removeIf(owner -> owner.isBelow(WideCatalogue.REVERSE));
