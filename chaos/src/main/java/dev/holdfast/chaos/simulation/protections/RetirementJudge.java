@@ -152,7 +152,7 @@ final class RetirementJudge {
       if (act.isEnactment()
           && !act.plan().orElseThrow().isManual()
           && act.before().at(owner).wanted().isEmpty()
-          && act.before().serves(owner)) {
+          && (act.before().serves(owner) || act.completesSubtree(owner))) {
         createdBelowWildcard.put(owner, world.now());
       }
     }
