@@ -92,6 +92,7 @@ public final class MissingNames {
               : open.stream()
                   .filter(list ->
                       list.names().stream()
+                          .map(it -> ParentSide.meantBy(preview.after(), list.zone(), it).owner())
                           .anyMatch(it ->
                               fates.get(it) instanceof Fate.Refused fate
                                   && !fate.endsInRetirement()))
