@@ -172,6 +172,37 @@ final class HeldNamesTest {
     assertThat(due()).isOne();
   }
 
+  /// `max-removal` lets one address go. Without that guard all would, which `never-empty` refuses.
+  @Test
+  void aFollowerNoticesThatAnOverrideHasOvertakenARefresh() {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1 10.0.0.2 policy fail-closed 50%");
+    run("set-guards example. max-removal=50");
+    agents.report("10.0.0.1,10.0.0.2=down");
+    assertThat(due()).isOne();
+
+    run("grant max-removal at www.example. for 1h uses 1 enactors");
+
+    assertThat(due()).isZero();
+    assertThat(index.abnormal().get(DomainName.of("www.example.")).guard())
+        .isEqualTo("never-empty");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "never-empty at www.example. for 1h uses 1 enactors",
+    "fail-closed at example. for ever uses 1"
+  })
+  void aFollowerNoticesThatADueRefreshHasLostItsOverride(String override) {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1 policy fail-closed 50%");
+    run("grant " + override);
+    agents.report("10.0.0.1=down");
+    assertThat(due()).isOne();
+
+    run("revoke 1");
+
+    assertThat(due()).isZero();
+  }
+
   @Test
   void aNameIsNoLongerStaticByHandOnceItIsGivenBack() {
     agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1");

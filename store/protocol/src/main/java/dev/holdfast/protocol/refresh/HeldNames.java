@@ -1,6 +1,8 @@
 package dev.holdfast.protocol.refresh;
 
+import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
@@ -39,12 +41,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The names whose answers a freeze or a guard holds, by the events that can free them. They cost
@@ -166,7 +171,8 @@ final class HeldNames {
 
   /// The names whose obstacle `delta` may have changed. The caller has to examine them again.
   ///
-  /// @param due the names that wait for a refresh, which a new freeze or guard may hold
+  /// @param due the names that wait for a refresh, which a freeze, a guard or a change of their
+  ///   overrides may hold
   List<DomainName> affected(StateDelta delta, Collection<DomainName> due) {
     State before = delta.before();
     State after = delta.after();
@@ -183,6 +189,12 @@ final class HeldNames {
     if (reaches.contains(Reach.ALL_GUARDS)) {
       names.addAll(guarded.keySet());
     }
+    for (StateChange change : delta.changes()) {
+      if (change instanceof OverridesChanged(var began, var ended)) {
+        addCovered(began, ended, due, names);
+        addCovered(ended, began, due, names);
+      }
+    }
     addExpired(after.clock(), names);
     hasUnseenWrites |= !delta.zones().changes().isEmpty() && !dependent.isEmpty();
     if (hasUnseenWrites
@@ -192,6 +204,38 @@ final class HeldNames {
       names.addAll(dependent);
     }
     return names;
+  }
+
+  /// Adds the due names under those of `overrides` that a refresh can use in only one of the two
+  /// states. A mere use does not count, because each slice of a mass failover may take one.
+  private static void addCovered(
+      List<GuardOverride> overrides,
+      List<GuardOverride> inOtherState,
+      Collection<DomainName> due,
+      List<DomainName> names) {
+    Set<Long> inBoth =
+        usable(inOtherState).map(GuardOverride::id).collect(Collectors.toUnmodifiableSet());
+    Set<DomainName> subtrees = new HashSet<>();
+    for (GuardOverride it : usable(overrides).filter(it -> !inBoth.contains(it.id())).toList()) {
+      if (it.rules().contains(Guards.FAIL_CLOSED)) {
+        subtrees.addAll(it.endpoints());
+      } else {
+        it.endpoints().stream().filter(due::contains).forEach(names::add);
+      }
+    }
+    if (!subtrees.isEmpty()) {
+      due.stream()
+          .filter(owner ->
+              IntStream.rangeClosed(0, owner.labelCount())
+                  .mapToObj(owner::ancestor)
+                  .anyMatch(subtrees::contains))
+          .sorted()
+          .forEach(names::add);
+    }
+  }
+
+  private static Stream<GuardOverride> usable(List<GuardOverride> overrides) {
+    return overrides.stream().filter(it -> it.forEnactors() && it.usesLeft() > 0);
   }
 
   private void addExpired(Instant now, List<DomainName> names) {
