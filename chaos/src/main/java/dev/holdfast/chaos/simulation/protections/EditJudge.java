@@ -42,6 +42,9 @@ final class EditJudge {
   private final Map<Slot, Planned> planned = new LinkedHashMap<>();
   private final Set<Slot> manuallyChanged = new HashSet<>();
 
+  /// The record sets whose last edit cleanup has forgotten together with their deleted name.
+  private final Set<Slot> forgotten = new HashSet<>();
+
   EditJudge(World world, Chronicle chronicle) {
     this.chronicle = chronicle;
     this.world = world;
@@ -71,6 +74,11 @@ final class EditJudge {
           && !act.before().at(owner).answers().equals(act.after().at(owner).answers())) {
         throw Property.CONTAINMENT.broken("a frozen name changes", act.after().at(owner));
       }
+    }
+    if (act.command() instanceof Command.CleanUp it && it.deletedOlderThan().isPresent()) {
+      act.written().stream()
+          .filter(owner -> act.after().at(owner).live().isEmpty())
+          .forEach(owner -> forgotten.addAll(Slot.at(owner)));
     }
     if (act.command() instanceof Command.RollBack back) {
       act.plan().ifPresent(plan -> judgeRollBack(act, back, plan.generation()));
@@ -185,6 +193,7 @@ final class EditJudge {
     DomainName zone = Catalogue.zoneOf(slot.owner());
     boolean hadAnswer = act.before().serves(slot.owner()) || act.completesSubtree(slot.owner());
     planned.remove(slot);
+    forgotten.remove(slot);
     if (act.isEnactment() && hadAnswer) {
       planned.put(slot, new Planned(act.plan().orElseThrow().generation(), slot.in(act.before())));
     }
@@ -323,8 +332,11 @@ final class EditJudge {
         && chronicle.isStatedUpTo(plan, slot, author);
   }
 
-  /// Why the rollback of a plan may leave an edit that another plan has made for it.
+  /// Why the rollback of a plan may leave its edit, or one that another plan has made for it.
   private Optional<Situation> whyLeft(long generation, Slot slot, View view) {
+    if (forgotten.contains(slot)) {
+      return Optional.of(Situation.DELETION_FORGOTTEN);
+    }
     long author = planned.get(slot).generation;
     Chronicle.Sealed plan = chronicle.plans().get(generation);
     if (author == generation) {

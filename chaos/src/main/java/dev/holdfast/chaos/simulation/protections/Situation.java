@@ -278,6 +278,9 @@ public enum Situation implements Counted {
   CARRIED_FOR_DELETED_PLAN(
       "values of a rolled-back plan that stayed because a later plan brought them",
       "The plan was deleted before its rollback, so the store cannot recognise its values."),
+  DELETION_FORGOTTEN(
+      "deletions of a rolled-back plan that stayed because the name was forgotten",
+      "Cleanup was asked to forget deleted names, with their histories."),
   CARRIED_FOR_PERSON(
       "values of a person's rolled-back plan that stayed because a later plan brought them",
       "Nothing repeats the plan of a person, so the later plan is a change of its own."),

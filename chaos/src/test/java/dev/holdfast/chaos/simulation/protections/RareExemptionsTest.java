@@ -13,12 +13,14 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.chaos.simulation.QuietAgents;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.GateAnswer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -74,6 +76,7 @@ public class RareExemptionsTest {
           entry(Situation.UNDO_KEEPS_ADDRESS, RareExemptionsTest::undoKeepsAddress),
           entry(Situation.ABORT_KEEPS_WORKING, RareExemptionsTest::abortKeepsWorking),
           entry(Situation.CARRIED_FOR_DELETED_PLAN, RareExemptionsTest::carriedForDeletedPlan),
+          entry(Situation.DELETION_FORGOTTEN, RareExemptionsTest::deletionForgotten),
           entry(Situation.CARRIED_FOR_PERSON, RareExemptionsTest::carriedForPerson),
           entry(Situation.REPEAT_WITH_OWN_CHANGE, RareExemptionsTest::repeatWithOwnChange),
           entry(Situation.VALUE_OF_ABANDONED_PLAN, RareExemptionsTest::valueOfAbandonedPlan),
@@ -366,6 +369,18 @@ public class RareExemptionsTest {
     carry("n3");
     unfreeze();
     cleanUp();
+    rollBack(wrong);
+  }
+
+  private void deletionForgotten() {
+    run.write("n1", Map.of());
+    commit("n2", fixed(3));
+    long wrong = lastPlan();
+    run.operator.send(
+        new Command.GrantOverride(
+            List.of(NeverEmpty.RULE), List.of(name("n1")), Commands.HOUR, 1, true, wrong));
+    commit("n3", fixed(3));
+    run.operator.send(new Command.CleanUp(1, Commands.HOUR, Optional.of(Duration.ZERO)));
     rollBack(wrong);
   }
 
