@@ -64,6 +64,7 @@ Taking(own, types, other) == [t \in Types |-> IF t \in types THEN other[t] ELSE 
 Has(n)     == live[n].wanted
 Stated(p)  == Repo[plans[p].commit]
 Waiting(n) == {p \in DOMAIN plans : n \in plans[p].names /\ p > live[n].fence}
+Newest(n)  == LET all == {p \in DOMAIN plans : n \in plans[p].names} IN If(all # {}, {Max(all)})
 
 -----------------------------------------------------------------------------
 (* Marks and rejections.  A mark has the types that people have changed,   *)
@@ -292,9 +293,11 @@ Adding(rejections, more) ==
                                   /\ \A s \in more : IsSame(r, s) => s.plan <= r.plan}
 
 (* Where the plans of a running rollout would bring an undone value, or    *)
-(* any value of the commits `whole`.                                       *)
+(* any value of the commits `whole`.  The planner repeats the newest plan  *)
+(* of a name if another write has overtaken it.                            *)
 InRollOut(undone, whole) ==
-    LET waiting == UNION {UNION {Rejections(n, Awaited(q, n), Stated(q), q) : q \in Waiting(n)} : n \in Names}
+    LET Pending(n) == Waiting(n) \cup If(RepeatIsRejected, Newest(n))
+        waiting    == UNION {UNION {Rejections(n, Unreached(q, q, n), Stated(q), q) : q \in Pending(n)} : n \in Names}
     IN  If(RollOutIsRejected /\ rollOut.phase = "running",
            {r \in waiting : \E s \in undone : (r.type = s.type /\ r.value = s.value) \/ plans[r.plan].commit \in whole})
 
@@ -358,15 +361,19 @@ RollBackPlan(p) ==
 
 KindOf(types) == IF types = Types THEN "roll back name" ELSE "roll back type"
 
+(* The names are alike until a put has set the first one apart.            *)
+MaySingleOut(n) == n = "a" \/ acts = <<"put TXT">>
+
 (* An operator undoes the last edit of a name, or of one of its record     *)
 (* sets.  During a rollout, that also means the names that wait for the    *)
 (* same value.                                                             *)
 RollBackName(n, types) ==
-    /\ Act(KindOf(types)) /\ EditsOf(n, types) # <<>>
+    /\ Act(KindOf(types)) /\ MaySingleOut(n) /\ EditsOf(n, types) # <<>>
     /\ LET edit    == EditsOf(n, types)[1]
            changed == Differing(edit.was, edit.is) \cap types
            Awaits(m, t) == /\ rollOut.phase = "running" /\ Has(m)[t] # edit.is[t]
-                           /\ \E p \in Waiting(m) : Stated(p)[t] = edit.is[t]
+                           /\ \/ \E p \in Waiting(m) : Stated(p)[t] = edit.is[t]
+                              \/ Repo[commit][t] = edit.is[t] /\ <<m, t>> \notin asked.overruled
            meant   == If(edit.by \in DOMAIN plans,
                          UNION {{<<m, t, edit.is[t]>> : m \in {m \in Names : m = n \/ Awaits(m, t)}} : t \in changed})
        IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)], rollOut.copies,
@@ -437,13 +444,13 @@ Init ==
 
 PlanNumbers == 1..(Len(Repo) - 1 + MaxActs)
 
-(* The names are alike, so operators single out only the first.            *)
+(* The names are alike, so operators mostly single out the first.          *)
 Next ==
     \/ \E c \in 2..Len(Repo) : Commit(c, Repo[c])
     \/ \E names \in SUBSET Names : Plan(names)
     \/ \E p \in PlanNumbers, n \in Names : EnactPlan(p, n)
     \/ \E p \in PlanNumbers : RollBackPlan(p) \/ GiveBackPlan(p)
-    \/ \E types \in {Types, {"A"}} : RollBackName("a", types)
+    \/ \E n \in Names, types \in {Types, {"A"}} : RollBackName(n, types)
     \/ \E t \in Types : Put("a", t)
     \/ GiveBack("a") \/ SwitchFreeze("a")
     \/ PassGate \/ AbortRollOut \/ ResumeRollOut \/ Submit
@@ -523,5 +530,5 @@ Compared ==
 
 SendsEnactPlan(p, n)        == p \in Waiting(n)
 SendsRollBackPlan(p)        == MayAct("roll back plan") /\ p \in DOMAIN plans
-SendsRollBackName(n, types) == MayAct(KindOf(types))
+SendsRollBackName(n, types) == MayAct(KindOf(types)) /\ MaySingleOut(n)
 =============================================================================

@@ -7,7 +7,7 @@ CONSTANT Without    \* the rules switched off; {} is the store as it is
 ASSUME Without \subseteq
     { "unreached is rejected", "overtaken is rejected", "given back is rejected",
       "rollout is rejected", "rejected is left out", "copies are revised",
-      "carried is revised",
+      "carried is revised", "repeat is rejected",
       "abort holds zone", "repeat stands for plan", "carried is restored",
       "overtaken is unfinished", "late is unfinished", "overtaken is carried",
       "given back is carried", "undo is no origin", "other sets pass",
@@ -38,6 +38,9 @@ GivenBackIsRejected == "given back is rejected" \notin Without
 \* During a rollout, any rollback rejects an undone value at the names that
 \* wait for it.
 RollOutIsRejected == "rollout is rejected" \notin Without
+
+\* That includes the names at which the planner will repeat an overtaken plan.
+RepeatIsRejected == "repeat is rejected" \notin Without
 
 \* A plan leaves a rejected value out, even at a name without a mark.
 RejectedIsLeftOut == "rejected is left out" \notin Without

@@ -76,6 +76,10 @@ final class UndoBugs {
             edit(UNDO + "Rejecting.java", "undone.contains(Value.of(it))", "false"),
             "undo"),
         of(
+            "theRollBackOfOneNameKeepsItsValueFromANameThatAPutHasOvertaken",
+            edit(UNDO + "Rejecting.java", "state.has(Feature.OVERTAKEN_IN_ROLL_OUTS)", "false"),
+            "undo"),
+        of(
             "aPutInTheFirstStageOpensNoLargerStage",
             edit(WRITE + "StageLimit.java", ".repairs = true", ".repairs = false"),
             "containment"),

@@ -27,6 +27,14 @@ final class UndoMutations {
             "RollBackName",
             edit("protocol/undo/Rejecting.java", " || undone.contains(Value.of(it))", "")),
         Mutation.in(
+            "Undo_repeats",
+            "an overtaken name of a rollout not rejected",
+            "RollBackName",
+            edit(
+                "protocol/undo/Rejecting.java",
+                "state.has(Feature.OVERTAKEN_IN_ROLL_OUTS)",
+                "false")),
+        Mutation.in(
             "Undo",
             "a rejected value enacted",
             "EnactPlan",

@@ -244,7 +244,11 @@ public enum Feature {
   GIVEN_BACK_VALUES(10),
 
   /// A rollback does not keep out a correction that a put of another record set has overtaken.
-  OVERTAKEN_CORRECTIONS(10);
+  OVERTAKEN_CORRECTIONS(10),
+
+  /// A rollback during a rollout also rejects an undone value where a planner will repeat it,
+  /// because another write has overtaken its plan.
+  OVERTAKEN_IN_ROLL_OUTS(10);
 
   private final int format;
 

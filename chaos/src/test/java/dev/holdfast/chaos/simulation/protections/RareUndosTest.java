@@ -76,6 +76,15 @@ public class RareUndosTest {
   }
 
   @Test
+  public void theRollBackOfOneNameKeepsItsValueFromANameThatAPutHasOvertaken() {
+    beginWrongRollOut();
+    run.operator.put(name("n2"), RecordType.TXT, TEXT);
+    run.operator.rollBack(new Command.Selection.Endpoints(List.of(name("n1"))));
+    passAllGates();
+    assertThat(run.addresses("n2")).hasSize(2);
+  }
+
+  @Test
   public void aPutInTheFirstStageOpensNoLargerStage() {
     beginWrongRollOut();
     run.operator.put(name("n1"), RecordType.A, fixed(2));

@@ -58,7 +58,7 @@ public final class PlanEdits {
   }
 
   /// The edits of a plan without those of its predecessors, which are costly to find.
-  static PlanEdits alone(State state, Plan plan) {
+  public static PlanEdits alone(State state, Plan plan) {
     return new PlanEdits(state, List.of(plan));
   }
 

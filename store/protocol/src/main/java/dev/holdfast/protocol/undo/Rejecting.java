@@ -5,6 +5,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.controls.Permissions;
@@ -49,7 +50,8 @@ import java.util.stream.Stream;
 /// 2. The rollback of a whole plan also rejects that plan's values at the names which it has not
 ///    reached.
 /// 3. In a zone with a running rollout, an undone value is rejected at every name for which a
-///    sealed plan still has it waiting.
+///    sealed plan still has it waiting. That includes a name at which another write has overtaken
+///    the newest plan from files, because the planner repeats that plan.
 /// 4. Rules 2 and 3 apply only at names at which the principal is an operator.
 /// 5. A name that has not been reached takes the rollback's generation, so that the plan stops
 ///    waiting there. If the newest waiting plan is a correction, the name keeps its generation,
@@ -104,8 +106,10 @@ final class Rejecting {
     this.rejections = state.rejections();
     restored.forEach((owner, earlier) -> rejectUndone(state.zones().at(owner), earlier));
     plan.filter(it -> isEdit(it.plan())).ifPresent(this::rejectRest);
-    inRollOuts.forEach(
-        (apex, values) -> sealed.forEach(waiting -> rejectInRollOut(apex, values, waiting)));
+    inRollOuts.forEach((apex, values) -> {
+      Set<DomainName> inNewerFiles = new HashSet<>();
+      sealed.forEach(waiting -> rejectInRollOut(apex, values, waiting, inNewerFiles));
+    });
   }
 
   /// Planners of release 0.2.0 make plans for their failovers too.
@@ -140,22 +144,29 @@ final class Rejecting {
         .forEach(name -> rejectUnreached(name, edits.unreached(name), edits.plan(), _ -> true));
   }
 
-  private void rejectInRollOut(DomainName apex, Set<Value> undone, Plan.Sealed waiting) {
+  /// @param inNewerFiles the names of the newer plans from files. It gets those of `waiting` too
+  private void rejectInRollOut(
+      DomainName apex, Set<Value> undone, Plan.Sealed waiting, Set<DomainName> inNewerFiles) {
     // Cleanup may have taken the contents of a plan that a planner has repeated.
     boolean isRepeat = plan.filter(it -> PlanEdits.haveSameFiles(it.plan(), waiting)).isPresent();
+    boolean mayBeRepeated =
+        waiting.origin().followsFiles() && state.has(Feature.OVERTAKEN_IN_ROLL_OUTS);
+    PlanEdits edits = PlanEdits.alone(state, waiting);
     NameLookup names = new NameLookup(state.zones());
     waiting.contents().endpoints().tailMap(apex, true).keySet().stream()
         .takeWhile(owner -> owner.isWithin(apex))
         .map(names::at)
-        .filter(name ->
-            name.zone().filter(it -> it.name().equals(apex)).isPresent()
-                && Fence.admits(waiting.generation(), name))
-        .forEach(name ->
+        .filter(name -> name.zone().filter(it -> it.name().equals(apex)).isPresent())
+        .forEach(name -> {
+          boolean isNewest = mayBeRepeated && inNewerFiles.add(name.owner());
+          if (isNewest || Fence.admits(waiting.generation(), name)) {
             rejectUnreached(
                 name,
-                PlanEdits.awaited(waiting, name, state.rules().format()),
+                edits.unreached(name),
                 waiting,
-                it -> isRepeat || undone.contains(Value.of(it))));
+                it -> isRepeat || undone.contains(Value.of(it)));
+          }
+        });
   }
 
   /// A caller holds back no change of a name at which it is no operator.
