@@ -235,6 +235,9 @@ public enum Feature {
   /// A stage of a rollout holds a new name only while a wildcard answers for it.
   WHOLE_SUBTREES(10),
 
+  /// An abort deletes a new subtree even if it cannot restore some other name.
+  ABORTED_SUBTREES(10),
+
   /// The records that a parent zone has within another zone can be orphans, except for the
   /// delegation and its glue.
   PARENT_ORPHANS(10),

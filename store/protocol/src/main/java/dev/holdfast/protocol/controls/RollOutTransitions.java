@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.Edit;
 import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Undo;
 import dev.holdfast.protocol.write.Writer;
@@ -22,6 +23,7 @@ import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// SetRollOutPolicy, ReportGate, ApproveStage, AbortRollOut and ResumeRollOut, as in `RollOut.tla`.
 /// `StageLimit` has the part of a rollout that happens in a write.
@@ -200,11 +203,23 @@ public final class RollOutTransitions {
                 Command.Mode.ATOMIC,
                 change);
       }
-      if (written.enacted() == 0) {
+      State before = restored;
+      if (written.enacted() > 0) {
+        restored = written.state();
+        events.addAll(written.events());
+      } else if (state.has(Feature.ABORTED_SUBTREES)) {
+        // One refusal fails the attempt with all names, so each subtree gets an attempt of its own.
+        for (Map<DomainName, RollOut.Copy> subtree : newSubtrees(before, zone.name(), left)) {
+          written = restore(restored, zone.name(), subtree, writer, Command.Mode.ATOMIC, change);
+          if (written.enacted() > 0) {
+            restored = written.state();
+            events.addAll(written.events());
+          }
+        }
+      }
+      if (restored == before) {
         break;
       }
-      restored = written.state();
-      events.addAll(written.events());
       left = notRestored(restored.zones().find(zone.name()).orElseThrow(), left, generation);
     }
     int count = rollOut.copies().size() - left.size();
@@ -222,6 +237,27 @@ public final class RollOutTransitions {
             rollOut.ended(RollOut.Phase.ABORTED, end).with(left),
             false);
     return new Transition(aborted.state(), aborted.outcome(), events);
+  }
+
+  /// The copies of the names that the rollout has added below a wildcard, in groups whose names
+  /// hide that wildcard from each other.
+  private static Collection<Map<DomainName, RollOut.Copy>> newSubtrees(
+      State state, DomainName apex, Map<DomainName, RollOut.Copy> copies) {
+    Zone zone = state.zones().find(apex).orElseThrow();
+    Predicate<DomainName> isAdded =
+        owner -> copies.containsKey(owner) && copies.get(owner).wanted().isEmpty();
+    SortedMap<DomainName, Map<DomainName, RollOut.Copy>> byTop = new TreeMap<>();
+    copies.keySet().stream()
+        .filter(isAdded)
+        .forEach(owner ->
+            NewNames.wildcard(
+                    zone.at(owner), it -> !it.wanted().isEmpty() && !isAdded.test(it.owner()))
+                .map(wildcard -> owner.ancestor(wildcard.owner().labelCount()))
+                .ifPresent(top ->
+                    byTop
+                        .computeIfAbsent(top, _ -> new TreeMap<>())
+                        .put(owner, copies.get(owner))));
+    return byTop.values();
   }
 
   private static Map<DomainName, RollOut.Copy> withoutDead(
