@@ -191,6 +191,10 @@ record Reconciler(FilesInForce files, Known known, BiPredicate<EndpointStatus, W
   }
 
   /// Whether the name is in its desired state once the waiting plan is live.
+  ///
+  /// A job cannot know that a name has returned to the files, so its plan never ends a manual
+  /// change for that reason. This is no reason to overtake an atomic plan, which the store would
+  /// abandon.
   private static boolean brings(
       Waiting plan, EndpointStatus name, Command.Desired desired, Wanted wanted) {
     Intent intent = intent(desired);
@@ -200,7 +204,7 @@ record Reconciler(FilesInForce files, Known known, BiPredicate<EndpointStatus, W
               new Wanted(plan.contents(), plan.intent().definition()),
               new Wanted(desired.contents(), intent.definition()))
           && plan.intent().keptTypes().equals(intent.keptTypes())
-          && (plan.intent().endsHandEdit() || !intent.endsHandEdit());
+          && (plan.intent().endsHandEdit() || !intent.endsHandEdit() || isAtomic(plan));
     }
     // The store ignores the failover of an earlier release at a name with a routing policy.
     boolean isIgnored = EarlierPlanners.isFailOver(plan) && !name.definition().isEmpty();
