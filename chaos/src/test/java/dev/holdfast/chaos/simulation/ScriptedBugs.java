@@ -14,6 +14,8 @@ final class ScriptedBugs {
 
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
+  private static final String REFUSAL =
+      "../store/server/src/main/java/dev/holdfast/server/translation/refusal/";
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String JUDGES = SIMULATION + "protections/";
@@ -23,7 +25,25 @@ final class ScriptedBugs {
   private ScriptedBugs() {}
 
   static List<Mutation> all() {
-    return Stream.concat(ofEditsAndAnswers().stream(), ofLeavingNames().stream()).toList();
+    return Stream.of(ofEditsAndAnswers(), ofAtomicPlansAndOverrides(), ofLeavingNames())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Mutation> ofAtomicPlansAndOverrides() {
+    return List.of(
+        of(
+            "anAtomicPlanStaysWholeIfOneOfItsNamesHasReturnedToTheFiles",
+            "atomicity",
+            edit(PLANNER + "Reconciler.java", "|| isAtomic(plan));", ");")),
+        of(
+            "theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit",
+            "AssertionError",
+            edit(REFUSAL + "HiddenRefusals.java", "plan.isAtomic() ||", "")),
+        of(
+            "theCommandForADeletionDoesNotAllowTheDeletionOfAnotherName",
+            "AssertionError",
+            edit(REFUSAL + "NeededOverrides.java", "|| rules.contains(NeverEmpty.RULE)", "")));
   }
 
   private static List<Mutation> ofLeavingNames() {

@@ -6,8 +6,10 @@ import static dev.holdfast.chaos.simulation.protections.Script.name;
 import static dev.holdfast.chaos.simulation.protections.Script.pooled;
 import static dev.holdfast.chaos.simulation.protections.Script.site;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
@@ -40,6 +42,58 @@ public class RareOrdersTest {
     run.agents.rest();
 
     assertThat(run.waiting()).hasSize(3);
+  }
+
+  @Test
+  public void anAtomicPlanStaysWholeIfOneOfItsNamesHasReturnedToTheFiles() {
+    Script run = new Script(1);
+    run.agents.numberFiles();
+    run.operator.put(name("n1"), RecordType.A, fixed(1));
+    run.remove("n1");
+    run.agents.rest();
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    run.write("n1 n2", fixed(3));
+    run.agents.submitAtomically();
+
+    run.agents.rest();
+    assertThat(run.waiting()).containsExactly(name("n1"), name("n2"));
+
+    run.operator.unfreezeNames();
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit() {
+    Script run = new Script(1);
+    run.agents.numberFiles();
+    run.writeCname("front", "n1");
+    run.agents.rest();
+    run.guardRemovals();
+    run.write("n1 n2", Stated.Fixed.of(60, site(2, 2)));
+    run.agents.submitAtomically();
+    PrintedCommands printed = new PrintedCommands(run.world, run.store, run.judges, run.operator);
+
+    printed.steps().forEach(printed::run);
+    run.agents.rest();
+
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void theCommandForADeletionDoesNotAllowTheDeletionOfAnotherName() {
+    Script run = new Script(1);
+    run.guardRemovals();
+    run.write("n1", Stated.Fixed.of(60, site(2, 2)));
+    run.write("n2", Map.of());
+    run.agents.rest();
+    PrintedCommands printed = new PrintedCommands(run.world, run.store, run.judges, run.operator);
+
+    assertThat(printed.steps())
+        .map(Advice::forDrift)
+        .filteredOn(step -> step.contains("never-empty"))
+        .singleElement(STRING)
+        .contains("--at n2.shop.test. ");
   }
 
   @Test

@@ -545,12 +545,11 @@ public final class DriftScan {
             .flatMap(it -> NeededOverrides.of(it).stream())
             .distinct()
             .toList();
+    NeededOverride needed = OverrideAdvice.union(lifted);
+    String advice = NeededOverrides.adviceForRow(first, needed.getRulesList(), plan, state);
     message
-        .setNeededOverride(OverrideAdvice.union(lifted))
-        .setNextStep(
-            "%s %s."
-                .formatted(
-                    message.getNextStep(), NeededOverrides.adviceForRow(first, plan, state)));
+        .setNeededOverride(needed)
+        .setNextStep("%s %s.".formatted(message.getNextStep(), advice));
     return alsoRefused(lifted.subList(1, lifted.size()), entry.name());
   }
 

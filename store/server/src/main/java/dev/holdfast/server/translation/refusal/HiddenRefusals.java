@@ -11,6 +11,7 @@ import dev.holdfast.v1.NeededOverride;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,9 @@ import java.util.stream.Collectors;
 /// It never lifts or reports `dead-answer`, which has a command of its own.
 public final class HiddenRefusals {
   private final Map<DomainName, Set<Refusal>> byName = new HashMap<>();
-  private final Set<NeededOverride> lifted = new LinkedHashSet<>();
+
+  /// The first refusal of each guard at each name.
+  private final Map<NeededOverride, Refusal> lifted = new LinkedHashMap<>();
 
   private HiddenRefusals() {}
 
@@ -38,7 +41,7 @@ public final class HiddenRefusals {
       State state, Plan.Sealed plan, List<DomainName> slice, PlanPreview first) {
     HiddenRefusals found = new HiddenRefusals();
     PlanPreview preview = first;
-    while (found.add(state, slice, preview) && state.has(Feature.OVERRIDES_FOR_PLANS)) {
+    while (found.add(state, plan, slice, preview) && state.has(Feature.OVERRIDES_FOR_PLANS)) {
       State permitted = found.withOverrides(state, plan.generation());
       preview = PlanPreview.ofSlice(permitted, plan, slice, state.clock());
     }
@@ -50,27 +53,29 @@ public final class HiddenRefusals {
   private State withOverrides(State state, long generation) {
     State permitted = state;
     for (List<NeededOverride> ofRule :
-        lifted.stream().collect(Collectors.groupingBy(it -> it.getRules(0))).values()) {
+        lifted.keySet().stream().collect(Collectors.groupingBy(it -> it.getRules(0))).values()) {
       permitted = NeededOverrides.granted(permitted, OverrideAdvice.union(ofRule), generation, "");
     }
     return permitted;
   }
 
   /// Returns whether the preview has a further guard or name to lift.
-  private boolean add(State state, List<DomainName> slice, PlanPreview preview) {
+  private boolean add(State state, Plan.Sealed plan, List<DomainName> slice, PlanPreview preview) {
     int known = lifted.size();
     for (DomainName owner : slice) {
       Optional<DomainName> apex = state.zones().enclosing(owner).map(Zone::name);
       List<Refusal> refusals = new ArrayList<>(preview.at(owner).refusals());
+      refusals.removeIf(Refusal.PartOfAtomicPlan.class::isInstance);
       if (refusals.isEmpty()) {
+        // In an atomic plan, a refusal at a CNAME to one of its names also stops the whole change.
         preview.refusalsOfWholeChange().stream()
-            .filter(it -> it.endpoint().equals(apex))
+            .filter(it -> plan.isAtomic() || it.endpoint().equals(apex))
             .forEach(refusals::add);
       }
       for (Refusal refusal : refusals) {
         Optional<NeededOverride> needed = NeededOverrides.of(refusal);
         if (needed.isPresent() && !(refusal instanceof Refusal.DeadAnswer)) {
-          lifted.add(needed.get());
+          lifted.putIfAbsent(needed.get(), refusal);
           byName.computeIfAbsent(owner, _ -> new LinkedHashSet<>()).add(refusal);
         }
       }
@@ -79,8 +84,18 @@ public final class HiddenRefusals {
   }
 
   /// The refusals that an override can lift for the edit of `owner`, in the order of their
-  /// appearance.
+  /// appearance. An override lifts each of its guards at each of its names, so the refusals of
+  /// other edits that it would lift too come last.
   public List<Refusal> at(DomainName owner) {
-    return List.copyOf(byName.getOrDefault(owner, Set.of()));
+    Set<Refusal> refusals = new LinkedHashSet<>(byName.getOrDefault(owner, Set.of()));
+    NeededOverride all =
+        OverrideAdvice.union(
+            refusals.stream().flatMap(it -> NeededOverrides.of(it).stream()).toList());
+    for (String name : all.getEndpointsList()) {
+      for (String rule : all.getRulesList()) {
+        Optional.ofNullable(lifted.get(OverrideAdvice.needed(rule, name))).ifPresent(refusals::add);
+      }
+    }
+    return List.copyOf(refusals);
   }
 }

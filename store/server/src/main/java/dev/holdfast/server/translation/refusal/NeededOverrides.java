@@ -76,11 +76,17 @@ public final class NeededOverrides {
   }
 
   /// As [#adviceForPlan], for a row of a list. The command has the placeholders `RULES` and
-  /// `NAMES`, so that the list can print it once for many rows. That of `dead-answer` names its
-  /// rule, and so is never the command of another row.
-  public static String adviceForRow(Refusal refusal, long generation, State state) {
-    String rules = refusal instanceof Refusal.DeadAnswer ? refusal.rule() : "RULES";
-    return advice(refusal, OverrideAdvice.needed(rules, "NAMES"), generation, state);
+  /// `NAMES`, so that the list can print it once for many rows. It then lifts the guards of each
+  /// row at the names of all. That must never leave a name without a working address, so a command
+  /// for `dead-answer` or `never-empty` names its rules, and serves only rows with the same ones.
+  ///
+  /// @param rules all that the row needs
+  public static String adviceForRow(
+      Refusal refusal, List<String> rules, long generation, State state) {
+    boolean isApart = refusal instanceof Refusal.DeadAnswer || rules.contains(NeverEmpty.RULE);
+    NeededOverride needed =
+        OverrideAdvice.needed(isApart ? String.join(",", rules) : "RULES", "NAMES");
+    return advice(refusal, needed, generation, state);
   }
 
   /// A copy of `state` in which the plan of `generation` has the override `needed`.
