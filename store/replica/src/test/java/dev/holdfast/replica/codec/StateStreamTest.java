@@ -78,6 +78,7 @@ class StateStreamTest {
   static boolean isDerived(String path) {
     return path.startsWith("State.requests.entriesById")
         || path.startsWith("State.zones.aliases")
+        || path.startsWith("State.zones.parentAliases")
         || path.startsWith("State.zones.hosts")
         || path.startsWith("State.plans.totals")
         || path.endsWith(".answering")
