@@ -96,6 +96,9 @@ final class LimitJudge {
     noteRepair(act);
     if (act.command() instanceof Command.GiveBack given) {
       givenBack.addAll(given.names());
+      if (act.outcome() instanceof Outcome.GivenBack done) {
+        givenBack.addAll(done.names());
+      }
     } else if (act.isEnactment()) {
       act.edited().forEach(givenBack::remove);
     }

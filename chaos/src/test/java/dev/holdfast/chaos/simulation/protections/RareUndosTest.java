@@ -84,6 +84,23 @@ public class RareUndosTest {
     assertThat(run.addresses("n2")).hasSize(2);
   }
 
+  /// The next plan after a give-back counts, whether the operator has given names or a plan.
+  @Test
+  public void aReturnWaitsForItsStageAtANameWhosePlanWasGivenBack() {
+    run.operator.setStages(SHOP);
+    commit("n1", fixed(3));
+    commit("n1 n2", fixed(4));
+    long wrong = lastPlan();
+    rollBack(wrong);
+    run.operator.send(new Command.GiveBack(List.of(), wrong));
+    run.write("n2", fixed(2));
+    commit("n1", fixed(2));
+    assertThat(run.waiting()).containsExactly(name("n1"));
+
+    passAllGates();
+    assertThat(run.waiting()).isEmpty();
+  }
+
   @Test
   public void aPutInTheFirstStageOpensNoLargerStage() {
     beginWrongRollOut();
