@@ -127,6 +127,27 @@ final class UndoBugs {
             edit(WRITE + "Proposals.java", "isCautiousAbort && next.isEmpty()", "false"),
             "fail-over"),
         of(
+            "aRollBackLeavesANewSubtreeWhileOneOfItsNamesStays",
+            edit(
+                Mutation.SIMULATION + "protections/EditJudge.java",
+                "stays(act, it, undone)",
+                "false"),
+            "containment"),
+        of(
+            "anAbortDeletesANewSubtreeBesideAFrozenName",
+            edit(
+                PROTOCOL + "protocol/controls/RollOutTransitions.java",
+                "state.has(Feature.ABORTED_SUBTREES)",
+                "false"),
+            "containment"),
+        of(
+            "aRolledBackValueIsNoEditOfTheAtomicPlanThatListsIt",
+            edit(
+                Mutation.SIMULATION + "protections/AtomicJudge.java",
+                "!staysInForce(after, sealed.plan().generation(), slot)",
+                "true"),
+            "atomicity"),
+        of(
             "aRollBackAfterCleanUpKeepsOutWhatLaterPlansCarry",
             edit(
                 PROTOCOL + "protocol/plans/CarriedValues.java",

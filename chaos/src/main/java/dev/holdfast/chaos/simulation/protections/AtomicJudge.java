@@ -1,7 +1,10 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.PlannedChange;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -12,7 +15,7 @@ import java.util.TreeMap;
 /// gives the plan up. Failovers are no edits.
 final class AtomicJudge {
 
-  /// @param edits the record sets in which the plan differed from the store when it was sealed
+  /// @param edits the record sets that the plan would have changed when it was sealed
   private record Waiting(Chronicle.Sealed sealed, List<Slot> edits) {
     PlanFiles files() {
       return sealed.plan().files();
@@ -51,12 +54,13 @@ final class AtomicJudge {
   }
 
   /// Call it after the [Chronicle] has followed the command.
-  void judge(Act act, String caller) {
+  void judge(Act act, String caller, State after) {
     if (act.outcome() instanceof Outcome.PlanSealed && act.isAtomic()) {
       Chronicle.Sealed sealed = chronicle.plans().get(act.plan().orElseThrow().generation());
       List<Slot> edits =
           sealed.slots().stream()
               .filter(slot -> !slot.in(sealed.plan().files()).equals(slot.in(act.after())))
+              .filter(slot -> !staysInForce(after, sealed.plan().generation(), slot))
               .toList();
       waiting.put(sealed.plan().generation(), new Waiting(sealed, edits));
     } else if (act.command() instanceof Command.AbandonPlan(long generation)
@@ -69,6 +73,16 @@ final class AtomicJudge {
           .values()
           .removeIf(plan -> act.written().stream().anyMatch(plan.sealed.names()::contains));
     }
+  }
+
+  /// Manual changes and rollbacks stay in force in an atomic plan too, so it may list a value that
+  /// it would not bring. [HoldJudge] checks that nothing else is kept out in this way.
+  private static boolean staysInForce(State state, long generation, Slot slot) {
+    Plan.Sealed plan = (Plan.Sealed) state.plans().find(generation).orElseThrow();
+    return PlannedChange.reader(state, plan)
+        .apply(slot.owner())
+        .after()
+        .isSameAt(slot.type(), state.zones().at(slot.owner()).wanted());
   }
 
   private boolean goesLive(Act act, Waiting plan) {

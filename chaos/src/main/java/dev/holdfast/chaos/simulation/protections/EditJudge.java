@@ -214,13 +214,23 @@ final class EditJudge {
     }
   }
 
-  /// Whether an undo would leave a name with only a later TXT record, which hides the wildcard.
-  private static boolean wouldLoseAddresses(
+  /// Whether an undo would take a name's addresses although the wildcard stays hidden from it: by a
+  /// later TXT record, or by another name of its subtree that the undo has to leave.
+  private boolean wouldLoseAddresses(
       Act act, DomainName owner, Function<Slot, Optional<Stated>> undone) {
     return !act.before().at(owner).addresses().isEmpty()
-        && undone.apply(new Slot(owner, RecordType.TXT)).isPresent()
+        && (undone.apply(new Slot(owner, RecordType.TXT)).isPresent()
+            || WideCatalogue.SUBTREE.contains(owner)
+                && WideCatalogue.SUBTREE.stream()
+                    .anyMatch(it -> !it.equals(owner) && stays(act, it, undone)))
         && Catalogue.FAMILIES.stream()
             .allMatch(family -> undone.apply(new Slot(owner, family)).isEmpty());
+  }
+
+  private boolean stays(Act act, DomainName owner, Function<Slot, Optional<Stated>> undone) {
+    return !act.after().at(owner).wanted().isEmpty()
+        && (world.isFrozen(owner)
+            || Slot.at(owner).stream().map(undone).anyMatch(Optional::isPresent));
   }
 
   /// Whether this desired state would leave some clients of a name without an address.

@@ -192,7 +192,7 @@ final class Judges {
     histories.judge(act, before, state);
     holds.follow(act);
     chronicle.follow(act);
-    atomics.judge(act, request.caller());
+    atomics.judge(act, request.caller(), state);
     if (act.isEnactment() && !act.edited().isEmpty()) {
       enacted.add(command.enactedPlan());
     }

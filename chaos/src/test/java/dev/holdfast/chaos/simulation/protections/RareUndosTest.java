@@ -258,6 +258,56 @@ public class RareUndosTest {
   }
 
   @Test
+  public void aRollBackLeavesANewSubtreeWhileOneOfItsNamesStays() {
+    Script wide = new Script(Namespace.WIDE, 1);
+    wide.write("s.w www.s.w n1", fixed(3));
+    wide.agents.rest();
+    long first = wide.judges.enacted().getLast();
+    wide.write("s.w", fixed(4));
+    wide.agents.rest();
+
+    wide.operator.rollBack(new Command.Selection.LiveFrom(first));
+
+    assertThat(wide.waiting()).containsExactly(name("n1"));
+  }
+
+  @Test
+  public void anAbortDeletesANewSubtreeBesideAFrozenName() {
+    Script wide = new Script(Namespace.WIDE, 1);
+    wide.operator.setStages(SHOP);
+    wide.write("n1", fixed(3));
+    wide.write("s.w www.s.w", fixed(3));
+    wide.agents.rest();
+    wide.operator.advanceRollOuts();
+    wide.agents.rest();
+    assertThat(wide.waiting()).isEmpty();
+    wide.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n1")))));
+
+    wide.operator.send(
+        new Command.AbortRollOut(SHOP, wide.operator.rollOut(SHOP).orElseThrow().id()));
+
+    assertThat(wide.waiting()).containsExactly(name("s.w"), name("www.s.w"));
+  }
+
+  @Test
+  public void aRolledBackValueIsNoEditOfTheAtomicPlanThatListsIt() {
+    run.agents.numberFiles();
+    commit("n1", fixed(3));
+    run.operator.rollBack(
+        new Command.Selection.Endpoints(List.of(name("n1"))), Optional.empty(), false);
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n1")))));
+    commit("n1", fixed(2));
+    run.write("n1 n2", fixed(3));
+    run.agents.submitAtomically();
+
+    run.write("n3", fixed(3));
+    run.agents.submitAtomically();
+    run.agents.rest();
+
+    assertThat(run.waiting()).containsExactly(name("n1"));
+  }
+
+  @Test
   public void aRollBackAfterCleanUpKeepsOutWhatLaterPlansCarry() {
     run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(50), Optional.empty());
     run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
