@@ -136,7 +136,7 @@ final class FailOverBugs {
         Mutation.of(
                 "a check with an edited schedule begins without votes",
                 VERDICTS,
-                edit(VOTING, "inherit(backend.check());", ""))
+                edit(VOTING, "inherit(backend.check(), planner);", ""))
             .from(86),
         Mutation.of(
                 "the leader forgets a verdict that a name uses",
@@ -318,6 +318,14 @@ final class FailOverBugs {
             "aScheduleThatNobodyHasReportedKeepsADeadBackendOut",
             "fail-over",
             edit(SELECTION + "Facts.java", "verdicts.siblings(check)", "List.<String>of()")),
+        ScriptedBugs.of(
+            "aNewRuleOfAPersonWaitsForItsChecks",
+            "fail-over",
+            edit(WRITE + "Proposals.java", "state.has(Feature.CHECKED_RULES)", "false")),
+        ScriptedBugs.of(
+            "anEditedScheduleKeepsItsVotesIfAnotherZoneRunsItAlready",
+            "verdicts",
+            edit(VOTING, "state.has(Feature.INHERITED_BALLOTS)", "false")),
         ScriptedBugs.of(
             "clientsDoNotMoveToAPoolBecauseOfItsFirstSuccess",
             "AssertionFailedError",

@@ -95,7 +95,7 @@ final class VerdictMutations {
             "Verdicts_schedule",
             "an edited schedule without votes",
             "Report",
-            edit("protocol/verdicts/Voting.java", "inherit(backend.check());", "")),
+            edit("protocol/verdicts/Voting.java", "inherit(backend.check(), planner);", "")),
         Mutation.in(
             "Verdicts_fallback",
             "a verdict forgotten that a name uses",

@@ -217,6 +217,13 @@ public enum Feature {
   /// The delay of retirements stops when a name that was rolled back returns to the files.
   ROLLED_BACK_RETURNS(10),
 
+  /// A person's plan waits for new checks also if only the clients of one rule would lose a healthy
+  /// value.
+  CHECKED_RULES(10),
+
+  /// An edited schedule inherits a zone's votes also if planners of other zones already run it.
+  INHERITED_BALLOTS(10),
+
   /// A health check can set the header `Host`.
   HOST_HEADERS(10),
 

@@ -105,14 +105,18 @@ final class ScriptAgents {
 
   /// Reports the results of another planner and refreshes. In `b/team .1=down after 12`, the
   /// planner `b` of the caller `team` has begun its checks after revision 12. A planner that has
-  /// just started adds `tentative` instead. It checks only the backends of live names.
-  List<String> votes(String line) {
+  /// just started adds `tentative` instead. It checks only the backends of live names, or of the
+  /// one that follows `at` at the end.
+  List<String> votes(String text) {
+    String[] lineAndName = text.split(" at ");
+    String line = lineAndName[0];
     String[] parts = line.split(" ", 2);
     String[] textAndRevision = parts[1].replace(" tentative", "").split(" after ");
     long after =
         textAndRevision.length == 1 ? store.state().revision() : Long.parseLong(textAndRevision[1]);
     List<Backend> backends =
         store.definedNames().stream()
+            .filter(it -> lineAndName.length == 1 || it.owner().toString().equals(lineAndName[1]))
             .flatMap(it -> it.definition().checks().stream())
             .distinct()
             .flatMap(check -> result(check, results(textAndRevision[0])).stream())

@@ -444,11 +444,7 @@ final class FailOverJudge {
       if ((act.isEnactment() || act.isUndo())
           && added.stream().anyMatch(this::isUnchecked)
           && losesWorkingValue(act, earlier, answer)
-          && !world.exempts(Situation.UNCHECKED_UNDO, act.isUndo())
-          && !world.exempts(
-              Situation.UNCHECKED_RULE_OF_PERSON,
-              act.plan().orElseThrow().author() != Act.Author.PLANNER
-                  && !losesWorkingValue(act, earlier, name.answer(type)))) {
+          && !world.exempts(Situation.UNCHECKED_UNDO, act.isUndo())) {
         throw broken(Property.FAIL_OVER, "an edit replaces a working value with an unchecked one");
       }
       if (act.isEnactment()

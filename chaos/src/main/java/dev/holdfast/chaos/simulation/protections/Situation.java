@@ -76,9 +76,6 @@ public enum Situation implements Counted {
   BALLOT_TAKEN_OVER(
       "votes that came or went when a zone gained or lost a planner",
       "A zone shares the ballot that the same principals have at other names."),
-  VOTES_NOT_INHERITED(
-      "checks with an edited schedule that began without votes in a zone",
-      "The planners of another zone had that schedule already, so the check is not new."),
   FORGOTTEN_IN_USE(
       "health states forgotten just after a name began to use them",
       "No name used the check when the leader proposed that, and no planner reports it."),
@@ -137,9 +134,6 @@ public enum Situation implements Counted {
   UNCHECKED_PLAN_OF_PERSON(
       "plans of people and jobs that went live before their new checks had results",
       "The zone may have no planner, and the plan removes no value that is known to work."),
-  UNCHECKED_RULE_OF_PERSON(
-      "plans of people and jobs that moved the clients of one rule to unchecked values",
-      "Other clients still get the working values, so the store sees no removal."),
   UNCHECKED_UNDO(
       "undos that restored unchecked values", "An undo must work while no planner runs."),
   DEAD_EDIT_OVERRIDDEN(

@@ -104,16 +104,7 @@ final class VerdictJudge {
   private Optional<Ballots.Count> origin(
       DomainName zone, Probe probe, Optional<Ballot> ballot, StepEvents stepEvents) {
     if (!stepEvents.changesPlanners(zone) || ballot.isEmpty()) {
-      return world
-          .ballots()
-          .count(zone, probe)
-          .filter(count ->
-              !world.exempts(
-                  Situation.VOTES_NOT_INHERITED,
-                  ballot.isPresent()
-                      && !world.ballots().at(zone).containsKey(probe)
-                      && !seen.ballots(Checks.key(probe)).isEmpty()
-                      && !read(ballot.get()).votes().keySet().containsAll(count.votes().keySet())));
+      return world.ballots().count(zone, probe);
     }
     List<String> callers = ballot.get().callers();
     List<Ballot> earlier = seen.ballots(Checks.key(probe));

@@ -16,7 +16,6 @@ import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.GateAnswer;
@@ -70,8 +69,6 @@ public class RareExemptionsTest {
           entry(Situation.ROLLBACK_WOULD_EMPTY, RareExemptionsTest::rollbackWouldEmpty),
           entry(Situation.WAITS_FOR_CLOSED_TARGET, RareExemptionsTest::waitsForClosedTarget),
           entry(Situation.POINTER_OF_MANUAL_ADDRESS, RareExemptionsTest::pointerOfManualAddress),
-          entry(Situation.UNCHECKED_RULE_OF_PERSON, RareExemptionsTest::uncheckedRuleOfPerson),
-          entry(Situation.VOTES_NOT_INHERITED, RareExemptionsTest::votesNotInherited),
           entry(Situation.UNDO_FROZEN, RareExemptionsTest::undoFrozen),
           entry(Situation.UNDO_KEEPS_ADDRESS, RareExemptionsTest::undoKeepsAddress),
           entry(Situation.ABORT_KEEPS_WORKING, RareExemptionsTest::abortKeepsWorking),
@@ -179,32 +176,6 @@ public class RareExemptionsTest {
 
   private void uncheckedPlanOfPerson() {
     run.write("n1", pool(site(2, 2)));
-    submit("n1");
-  }
-
-  private void uncheckedRuleOfPerson() {
-    commit("n1", pool(site(1, 2)));
-    run.write("n1", Catalogue.record(List.of(site(1, 2)), site(3, 2), OWN, FAIL_OPEN, false));
-    submit("n1");
-  }
-
-  /// Two planners check one zone, and a third checks the other zone with another schedule.
-  private void votesNotInherited() {
-    run = new Script(3);
-    Stated.Pooled record = pool(site(2, 2));
-
-    run.agents.enableAccess();
-    for (int number = 0; number < 3; number++) {
-      run.agents.planner(number).toggleRole(new Scope.OneZone(number < 2 ? SHOP : Catalogue.BRAND));
-      run.agents.planner(number).toggleRole(Scope.STORE);
-    }
-    DomainName other = DomainName.of("b1." + Catalogue.BRAND);
-    run.write(List.of(other), Map.of(RecordType.A, record));
-    run.operator.submit(run.files(), other::equals);
-    run.agents.rest();
-    run.write("n1", record.withOtherSchedule());
-    submit("n1");
-    run.write("n1", record);
     submit("n1");
   }
 

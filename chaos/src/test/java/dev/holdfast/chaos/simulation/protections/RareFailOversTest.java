@@ -14,6 +14,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.QuietAgents;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
@@ -296,6 +297,49 @@ public class RareFailOversTest {
 
     assertThat(run.waiting()).isEmpty();
     assertThat(run.addresses("n1")).containsExactly("127.9.1.2", "127.9.1.3");
+  }
+
+  /// Enactors get to the plan before the first planner does.
+  private static void submitAhead(Script run) {
+    run.operator.submit(run.files(), name("n1")::equals);
+    run.agents.planner(0).pause();
+    run.agents.round();
+    run.agents.planner(0).wake();
+    run.agents.rest();
+  }
+
+  @Test
+  public void aNewRuleOfAPersonWaitsForItsChecks() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    run.write("n1", Catalogue.record(List.of(site(1, 2)), site(3, 2), OWN, FAIL_OPEN, false));
+
+    submitAhead(run);
+
+    assertThat(run.waiting()).isEmpty();
+    assertThat(run.addresses("n1")).containsAll(site(3, 2));
+  }
+
+  @Test
+  public void anEditedScheduleKeepsItsVotesIfAnotherZoneRunsItAlready() {
+    Script run = new Script(3);
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(2, 2)));
+    run.agents.enableAccess();
+    for (int number = 0; number < 3; number++) {
+      run.agents.planner(number).toggleRole(new Scope.OneZone(number < 2 ? SHOP : Catalogue.BRAND));
+      run.agents.planner(number).toggleRole(Scope.STORE);
+    }
+    DomainName other = DomainName.of("b1." + Catalogue.BRAND);
+    run.write(List.of(other), Map.of(RecordType.A, record));
+    run.operator.submit(run.files(), other::equals);
+    run.agents.rest();
+    run.write("n1", record.withOtherSchedule());
+    submitAhead(run);
+
+    run.write("n1", record);
+    submitAhead(run);
+
+    assertThat(run.waiting()).isEmpty();
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(2, 2));
   }
 
   @Test

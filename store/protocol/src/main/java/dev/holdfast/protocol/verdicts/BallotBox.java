@@ -79,6 +79,28 @@ final class BallotBox {
     put(check, after);
   }
 
+  /// Adds those of the `offered` ballots that share no caller with the ballots of the check. Their
+  /// names have no verdict on it yet, and all other names keep theirs.
+  ///
+  /// @return the added ballots
+  List<Ballot> adopt(String check, List<Ballot> offered) {
+    List<Ballot> before = of(check);
+    SortedSet<String> callers = Verdicts.callersOf(before);
+    List<Ballot> added =
+        offered.stream().filter(it -> Collections.disjoint(it.callers(), callers)).toList();
+    if (before.isEmpty()) {
+      put(check, added);
+    } else if (!added.isEmpty()) {
+      callers.addAll(Verdicts.callersOf(added));
+      put(
+          check,
+          groups.of(callers).stream()
+              .flatMap(it -> continued(before, it).or(() -> continued(added, it)).stream())
+              .toList());
+    }
+    return added;
+  }
+
   /// Removes votes from the ballots of a check.
   void remove(String check, BiPredicate<Ballot, Vote> isLost) {
     List<Ballot> after = new ArrayList<>();

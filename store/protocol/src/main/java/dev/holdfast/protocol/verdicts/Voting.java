@@ -154,7 +154,7 @@ public final class Voting {
   }
 
   private void cast(String planner, Backend backend, List<String> expiredPeers) {
-    inherit(backend.check());
+    inherit(backend.check(), planner);
     Vote vote =
         new Vote(
             planner,
@@ -213,21 +213,21 @@ public final class Voting {
   }
 
   /// A check whose schedule was edited begins with the votes that it had. Otherwise the first
-  /// planner to report it would decide alone.
-  private void inherit(String check) {
-    if (!box.of(check).isEmpty()) {
+  /// planner to report it would decide alone. The check may be new only to the zones of `planner`.
+  private void inherit(String check, String planner) {
+    boolean isByZone = state.has(Feature.INHERITED_BALLOTS);
+    List<Ballot> own = box.of(check);
+    if (!own.isEmpty()
+        && (!isByZone || own.stream().anyMatch(it -> it.callers().contains(callerOf(planner))))) {
       return;
     }
-    state.verdicts().siblings(check).stream()
-        .findFirst()
-        .map(box::of)
-        .ifPresent(ballots -> {
-          box.put(check, ballots);
-          ballots.stream()
-              .flatMap(it -> it.votes().stream())
-              .forEach(vote ->
-                  change(vote.planner(), it -> it.withUnconfirmedFor(Optional.of(Duration.ZERO))));
-        });
+    List<String> siblings = state.verdicts().siblings(check);
+    for (String sibling : isByZone ? siblings : siblings.stream().limit(1).toList()) {
+      box.adopt(check, box.of(sibling)).stream()
+          .flatMap(it -> it.votes().stream())
+          .forEach(vote ->
+              change(vote.planner(), it -> it.withUnconfirmedFor(Optional.of(Duration.ZERO))));
+    }
   }
 
   private void removeUnconfirmedVotes(String planner) {
@@ -387,7 +387,7 @@ public final class Voting {
         .backends()
         .resultsOf(planner)
         .forEach((check, result) -> {
-          voting.inherit(check);
+          voting.inherit(check, planner);
           voting.box.cast(
               check, Vote.of(planner, result), it -> !it.verdict().isDown(), _ -> false);
           voting.box.cast(

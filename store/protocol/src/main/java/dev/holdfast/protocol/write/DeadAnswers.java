@@ -93,12 +93,16 @@ final class DeadAnswers {
     return before.contents().asList().stream()
         .filter(set ->
             before.contents().has(type) ? set.type().equals(type) : RecordSet.canVary(set.type()))
-        .flatMap(set ->
-            variant == 0
-                ? outside(conditions, set)
-                : Stream.of(set.forClientsOf(conditions, variant)))
+        .flatMap(set -> earlierParts(set, conditions, variant))
         .flatMap(part -> part.answered().stream())
         .anyMatch(this::works);
+  }
+
+  /// The parts of `set` whose clients get `variant` among `conditions` after the edit.
+  static Stream<RecordSet> earlierParts(RecordSet set, List<Clients> conditions, int variant) {
+    return variant == 0
+        ? outside(conditions, set)
+        : Stream.of(set.forClientsOf(conditions, variant));
   }
 
   /// The parts of `set` whose clients get the default rule after the edit. They include the clients

@@ -9,13 +9,18 @@ import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.selection.RemovalLimit;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.Placeholder;
+import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -26,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Computes the endpoints that the edits of one command would leave: their answers, generations and
 /// marks.
@@ -216,7 +222,9 @@ final class Proposals {
       checks = enteringOnOldVerdicts(proposal.update(), next);
     }
     return checks > 0
-            && (writer instanceof Writer.PlannerPlan || removesHealthyValue(proposal.update()))
+            && (writer instanceof Writer.PlannerPlan
+                || removesHealthyValue(proposal.update())
+                || state.has(Feature.CHECKED_RULES) && movesRuleToUnchecked(proposal.update()))
         ? Optional.of(new Refusal.Unchecked(name.owner(), checks))
         : Optional.empty();
   }
@@ -263,11 +271,53 @@ final class Proposals {
 
   private boolean removesHealthyValue(EndpointUpdate update) {
     Set<Rdata> next = Answer.valuesIn(update.contents());
-    return answers().refreshed(update.before()).condition().values().stream()
+    return !next.containsAll(healthyValues(update.before()));
+  }
+
+  /// Whether the clients of one rule would go from a healthy value to an unchecked one, while other
+  /// clients keep the healthy value.
+  private boolean movesRuleToUnchecked(EndpointUpdate update) {
+    Set<Rdata> healthy = healthyValues(update.before());
+    for (PooledSet pooled : update.after().live().definition().pooled()) {
+      Optional<RecordSet> before = update.before().contents().find(pooled.type());
+      Optional<RecordSet> after = update.contents().find(pooled.type());
+      if (before.isEmpty() || after.isEmpty()) {
+        continue;
+      }
+      Map<Rdata, Fact> facts = answers().facts().of(update.owner(), pooled);
+      for (int variant = 0; variant <= after.get().variants().size(); variant++) {
+        List<Rdata> next = after.get().variant(variant).answered();
+        if (next.stream().anyMatch(it -> facts.getOrDefault(it, Fact.NONE).isUnchecked())
+            && DeadAnswers.earlierParts(before.get(), after.get().conditions(), variant)
+                .flatMap(part -> part.answered().stream())
+                .anyMatch(it -> healthy.contains(it) && !next.contains(it))) {
+          return hasCheckingPlanner(update.owner());
+        }
+      }
+    }
+    return false;
+  }
+
+  /// A healthy value does not prove this, because the planner of another zone may check the same
+  /// backend. That planner would never check the new ones.
+  private boolean hasCheckingPlanner(DomainName owner) {
+    DomainName apex = state.zones().enclosing(owner).orElseThrow().name();
+    return state.planners().byKey().entrySet().stream()
         .anyMatch(it ->
-            it.isAnswered()
-                && it.fact().health() == Fact.Health.UP
-                && !it.fact().isOld()
-                && !next.contains(it.value()));
+            it.getValue().zoneOf(owner.plain(), apex).isPresent()
+                && PlannerScope.of(state, it.getKey()).covers(owner)
+                && state
+                    .backends()
+                    .find(it.getKey())
+                    .filter(report -> !report.isExpired(state.clock()))
+                    .isPresent());
+  }
+
+  /// The values in the answer that a planner reports as healthy.
+  private Set<Rdata> healthyValues(NameState name) {
+    return answers().refreshed(name).condition().values().stream()
+        .filter(it -> it.isAnswered() && it.fact().health() == Fact.Health.UP && !it.fact().isOld())
+        .map(NameCondition.Value::value)
+        .collect(Collectors.toSet());
   }
 }
