@@ -23,7 +23,7 @@ final class ResolverJudge {
   private final Set<Question> withAddress = new HashSet<>();
 
   /// For each name, the private addresses that some desired state has meant for its outsiders. An
-  /// ALIAS may lag behind its target, so earlier ones count too.
+  /// ALIAS may lag behind its target, so earlier ones count too, as do those that were borrowed.
   private final Map<DomainName, Set<String>> disclosed = new HashMap<>();
 
   ResolverJudge(World world, Resolver resolver) {
@@ -73,17 +73,20 @@ final class ResolverJudge {
 
   private void judgeSecrecy(View view, DomainName name, Resolver.Result result) {
     Set<String> open = disclosed.computeIfAbsent(name, _ -> new HashSet<>());
-    addPublicValues(view, name, open);
+    Set<String> own = new HashSet<>();
+    addPublicValues(view, name, own);
+    open.addAll(own);
     for (String address : result.addresses()) {
       if (isPrivate(address)
           && !open.contains(address)
           && !world.exempts(
               Situation.PRIVATE_FOR_PRIVATE,
-              open.stream().anyMatch(it -> it.contains(":") == address.contains(":")))) {
+              own.stream().anyMatch(it -> it.contains(":") == address.contains(":")))) {
         throw Property.SECRECY.broken(
             "an outsider gets an internal address", name, address, view.at(name));
       }
     }
+    result.addresses().stream().filter(ResolverJudge::isPrivate).forEach(open::add);
     view.at(name).pooled().values().stream()
         .filter(record ->
             record.hasInternalRule()

@@ -203,7 +203,7 @@ public enum Situation implements Counted {
       "The name was in another plan or slice than the new one, or in none."),
   PRIVATE_FOR_PRIVATE(
       "private addresses of the office's rule that outsiders got",
-      "The files give these outsiders private addresses of that family too."),
+      "The desired state gives these outsiders private addresses of that family too."),
   ALIAS_WITHOUT_TARGET(
       "ALIAS records that kept addresses which their target lacks",
       "The target has no address at all, and no name may become empty."),
