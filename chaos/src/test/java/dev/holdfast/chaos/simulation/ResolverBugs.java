@@ -94,8 +94,8 @@ final class ResolverBugs {
                 List.of("atomicity"),
                 edit(
                     "../store/agents/src/main/java/dev/holdfast/agents/planner/Proposer.java",
-                    "!Reconciler.isAtomic(plan) ||",
-                    "true ||"))
+                    "overtaken.containsAll(plan.atomicPlans())",
+                    "true"))
             .from(16),
         Mutation.of(
                 "the journal leaves out the edits of an SOA",

@@ -37,6 +37,13 @@ final class ScriptedBugs {
             "atomicity",
             edit(PLANNER + "Reconciler.java", "|| isAtomic(plan));", ");")),
         of(
+            "anAtomicPlanStaysWholeIfTheOneThatTookItOverComesApart",
+            "atomicity",
+            edit(
+                PLANNER + "Proposer.java",
+                "overtaken.containsAll(plan.atomicPlans())",
+                "(plan.atomicPlans().isEmpty() || overtaken.contains(plan.generation()))")),
+        of(
             "theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit",
             "AssertionError",
             edit(REFUSAL + "HiddenRefusals.java", "plan.isAtomic() ||", "")),

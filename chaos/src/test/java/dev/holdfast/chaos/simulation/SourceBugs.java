@@ -144,11 +144,14 @@ final class SourceBugs {
         ScriptedBugs.of(
             "anUnrelatedCommitLeavesAnAtomicPlanWholeThatIsLargerThanAStage",
             "AssertionFailedError",
-            edit(proposer, "!Reconciler.isAtomic(plan)", "true")),
+            edit(proposer, "overtaken.containsAll(plan.atomicPlans())", "true")),
         ScriptedBugs.of(
             "anEditOfOneNameDoesNotCutARefusedAtomicPlanDownToPartsThatPass",
             "AssertionError",
-            edit(proposer, "overtaken.contains(plan.generation())", "false")),
+            edit(
+                proposer,
+                "overtaken.containsAll(plan.atomicPlans())",
+                "plan.atomicPlans().isEmpty()")),
         ScriptedBugs.of(
             "aNameThatOnlyAFreezeHoldsStaysInItsOwnPlan",
             "AssertionFailedError",
@@ -168,7 +171,7 @@ final class SourceBugs {
         ScriptedBugs.of(
             "aJobThatEditsOneNameOfARefusedAtomicPlanRepeatsTheOthers",
             "AssertionError",
-            edit(job, "overtakenAtomic.contains(plan.generation())", "false")));
+            edit(job, "overtakenAtomic.containsAll(plan.atomicPlans())", "false")));
   }
 
   private static List<Mutation> ofScriptsOnBranches() {

@@ -81,6 +81,7 @@ public final class EndpointStatusMessages {
             .setOpenedRevision(plan.openedAt())
             .setHeld(plan.isHeld())
             .setFitsZoneLimits(plan.fitsZoneLimits())
+            .addAllEarlierAtomicPlans(plan.earlierAtomic())
             .addAllRecordSets(RecordSetMessages.messages(plan.contents()))
             .addAllKeptTypes(texts(intent.keptTypes()))
             .setEndsHandEdit(intent.endsHandEdit());
@@ -154,6 +155,7 @@ public final class EndpointStatusMessages {
         PoolMessages.pools(Field.FROM_NODE, plan.getPoolsList()),
         plan.getHeld(),
         plan.getFitsZoneLimits(),
+        List.copyOf(plan.getEarlierAtomicPlansList()),
         new Intent(
             DefinitionMessages.definition(plan.getDefinition()),
             types(plan.getKeptTypesList()),

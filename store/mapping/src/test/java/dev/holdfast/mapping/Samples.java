@@ -172,6 +172,7 @@ record Samples(int n) {
             pools.apply(21),
             flag(3),
             flag(2),
+            List.of(11L, 12L),
             intent(definition.apply(32)));
     return new EndpointStatus(
         WWW,

@@ -64,6 +64,24 @@ public class RareOrdersTest {
   }
 
   @Test
+  public void anAtomicPlanStaysWholeIfTheOneThatTookItOverComesApart() {
+    Script run = new Script(1);
+    run.agents.numberFiles();
+    run.write("n9", fixed(3));
+    run.agents.rest();
+    run.operator.setStages(SHOP);
+    run.write("n1 n2 n3", fixed(3));
+    run.agents.submitAtomically();
+    run.write("n4", fixed(3));
+    run.agents.submitAtomically();
+
+    run.write("n4", fixed(4));
+    run.agents.rest();
+
+    assertThat(run.waiting()).containsExactly(name("n1"), name("n2"), name("n3"));
+  }
+
+  @Test
   public void theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit() {
     Script run = new Script(1);
     run.agents.numberFiles();

@@ -320,7 +320,8 @@ final class Proposer {
   ///
   /// The names of an atomic plan are not repeated, because they would then go live one by one. The
   /// exception is a plan of which the files have changed a name. The store abandons it anyway, and
-  /// the changed name must not pass the budget without the others.
+  /// the changed name must not pass the budget without the others. If that plan has taken over an
+  /// older atomic one, whose names are as they were, the older one stays whole.
   private void collect(
       List<DomainName> owners,
       FilesInForce files,
@@ -332,12 +333,12 @@ final class Proposer {
     proposed.values().forEach(decision -> proposal(decision).countingZone().ifPresent(zones::add));
     if (!zones.isEmpty()) {
       Set<Long> overtaken = new HashSet<>();
-      proposed.values().forEach(it -> proposal(it).overtakenAtomic().ifPresent(overtaken::add));
+      proposed.values().forEach(it -> overtaken.addAll(proposal(it).overtakenAtomic()));
       BiPredicate<EndpointStatus, EndpointStatus.Waiting> repeats =
           (name, plan) ->
               name.zone().filter(zones::contains).isPresent()
                   && (!plan.fitsZoneLimits() || isOfSameFiles(plan, files))
-                  && (!Reconciler.isAtomic(plan) || overtaken.contains(plan.generation()));
+                  && overtaken.containsAll(plan.atomicPlans());
       List<DomainName> waiting =
           listener.waiting().stream()
               .filter(owner ->

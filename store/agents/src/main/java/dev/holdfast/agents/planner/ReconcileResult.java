@@ -3,6 +3,7 @@ package dev.holdfast.agents.planner;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
+import java.util.List;
 import java.util.Optional;
 
 /// What the [Reconciler] has decided about one name.
@@ -26,10 +27,10 @@ record ReconcileResult(Action action, Optional<Drift> drift) {
     record Await(long generation, boolean isOwn) implements Action {}
 
     /// @param countingZone the apex of the name's zone, if that zone judges plans as a whole
-    /// @param overtakenAtomic the atomic plan that waits at the name, and that the store abandons
+    /// @param overtakenAtomic the atomic plans that wait at the name, and that the store abandons
     ///   when the proposal goes live
     record Propose(
-        Command.Desired desired, Optional<DomainName> countingZone, Optional<Long> overtakenAtomic)
+        Command.Desired desired, Optional<DomainName> countingZone, List<Long> overtakenAtomic)
         implements Action {}
 
     /// The name has left the files, and this plan would still change it.

@@ -239,7 +239,7 @@ record Reconciler(FilesInForce files, Known known, BiPredicate<EndpointStatus, W
     return new Action.Propose(
         desired,
         name.zone().filter(_ -> name.countsPlans()),
-        name.waiting().filter(Reconciler::isAtomic).map(Waiting::generation));
+        name.waiting().map(Waiting::atomicPlans).orElse(List.of()));
   }
 
   static boolean isAtomic(Waiting plan) {

@@ -431,7 +431,7 @@ public final class SourceSubmission {
     if (Reconciler.isAtomic(plan) && !request.isAtomic()) {
       // Whoever submits the same version without --atomic asks for its names one by one. A later
       // commit asks for nothing, unless it changes one of these names.
-      return overtakenAtomic.contains(plan.generation())
+      return overtakenAtomic.containsAll(plan.atomicPlans())
           || (hasSameFiles && hasSameCheckout(name.owner(), plan));
     }
     return repeatsAll || !hasSameFiles || Reconciler.isAtomic(plan) != request.isAtomic();
@@ -453,13 +453,13 @@ public final class SourceSubmission {
       decision =
           ReconcileResult.of(
               new Action.Propose(
-                  files.contents().desired(name.owner()), Optional.empty(), Optional.empty()));
+                  files.contents().desired(name.owner()), Optional.empty(), List.of()));
     }
     if (!(decision.action()
         instanceof Action.Propose(Command.Desired desired, var zone, var atomic))) {
       return decision;
     }
-    atomic.ifPresent(overtakenAtomic::add);
+    overtakenAtomic.addAll(atomic);
     return resolved.endpoints().containsKey(name.owner()) || !files.has(name.owner())
         ? new ReconcileResult(
             new Action.Propose(withAddresses(desired), zone, atomic), decision.drift())

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Everything that a planner needs to know of one endpoint to decide about it.
 ///
@@ -72,6 +73,7 @@ public record EndpointStatus(
   ///   failover in a staged zone. Waiting for a stage does not count
   /// @param fitsZoneLimits whether neither `max-endpoints-changed` nor a stage would hold it here,
   ///   whatever else does. Nodes before release 0.6.0 always say false
+  /// @param earlierAtomic if the plan is atomic, the older atomic plans that wait here too
   public record Waiting(
       long generation,
       long openedAt,
@@ -80,7 +82,16 @@ public record EndpointStatus(
       Pools pools,
       boolean isHeld,
       boolean fitsZoneLimits,
-      Intent intent) {}
+      List<Long> earlierAtomic,
+      Intent intent) {
+
+    /// The atomic plans that the store abandons when a newer plan goes live here.
+    public List<Long> atomicPlans() {
+      return origin.atomicity().isEmpty()
+          ? List.of()
+          : Stream.concat(earlierAtomic.stream(), Stream.of(generation)).toList();
+    }
+  }
 
   public Wanted wanted() {
     return new Wanted(live, definition);
@@ -111,6 +122,7 @@ public record EndpointStatus(
                       : OldPlanners.poolsAfter(plan, owner, pools),
                   !plan.statesDefinitions() && OldPlannerStatus.isHeld(state, plan, name, now),
                   !CountedHolds.holds(present, plan, owner, name),
+                  earlierAtomic(state, plan, owner),
                   plan.contents().intent(owner))),
           name.endpoint().map(it -> OldPlannerStatus.removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
@@ -133,6 +145,19 @@ public record EndpointStatus(
               .map(Change::at)
               .orElse(Instant.EPOCH));
     };
+  }
+
+  private static List<Long> earlierAtomic(State state, Plan.Sealed plan, DomainName owner) {
+    if (!plan.isAtomic()) {
+      return List.of();
+    }
+    return state.plans().totals().pendingAtomic().stream()
+        .filter(generation ->
+            generation < plan.generation()
+                && state.plans().find(generation).orElseThrow() instanceof Plan.Sealed earlier
+                && earlier.contents().covers(owner))
+        .sorted()
+        .toList();
   }
 
   private static List<RecordType> ownedByNodes(State state, Zone zone, NameState name) {
