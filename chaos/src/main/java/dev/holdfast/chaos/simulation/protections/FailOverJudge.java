@@ -565,12 +565,14 @@ final class FailOverJudge {
         throw broken(Property.FAIL_OVER, "a good member of the preferred pool is not answered");
       }
       if (hasEnough(first)
-          && !first.stream().filter(this::isOffered).allMatch(this::hasStatedWeight)) {
+          && !first.stream().filter(this::isOffered).allMatch(this::hasStatedWeight)
+          && !isKeptWithoutStates()) {
         throw broken(Property.FAIL_OVER, "a good member of the preferred pool has a wrong weight");
       }
       if (drained.isEmpty()
           && members.stream().allMatch(this::isOffered)
-          && !answer.equals(Set.copyOf(first))) {
+          && !answer.equals(Set.copyOf(first))
+          && !isKeptWithoutStates()) {
         throw broken(
             Property.FAIL_OVER,
             "all backends are healthy, but the answer is not that of a new name");
@@ -578,6 +580,12 @@ final class FailOverJudge {
       if (!answer.containsAll(first)) {
         world.count(Situation.FAILED_OVER);
       }
+    }
+
+    private boolean isKeptWithoutStates() {
+      return world.exempts(
+          Situation.KEPT_WITHOUT_STATES,
+          record.members().stream().noneMatch(this::hasVerdict));
     }
 
     /// Whether the policy asks for these values, as the manual's table of policies describes it. If

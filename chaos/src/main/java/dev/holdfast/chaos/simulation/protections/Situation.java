@@ -105,6 +105,9 @@ public enum Situation implements Counted {
   NOTHING_CHECKED(
       "bad answers of records whose other values are unchecked",
       "No client is moved without a health state, or for a drain without a fresh one."),
+  KEPT_WITHOUT_STATES(
+      "answers that kept a value or a weight of an earlier failover",
+      "No backend of the record has a health state, so the last answer stays."),
   EXCUSED_BY_POLICY(
       "bad answers that the record's failure policy asks for", "Too few backends are healthy."),
   EXCUSED_BY_GUARD(

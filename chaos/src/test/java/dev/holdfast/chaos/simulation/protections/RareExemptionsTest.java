@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,6 +47,7 @@ public class RareExemptionsTest {
           entry(Situation.CHANGED_BY_OVERRIDE, RareExemptionsTest::changedByOverride),
           entry(Situation.CHANGED_BY_FRESH_STATE, RareExemptionsTest::changedByFreshState),
           entry(Situation.NOTHING_CHECKED, RareExemptionsTest::changedByFreshState),
+          entry(Situation.KEPT_WITHOUT_STATES, RareExemptionsTest::keptWithoutStates),
           entry(Situation.BAD_CNAME_ADDED, RareExemptionsTest::badCnameAdded),
           entry(Situation.STALE_MOVE_FORCED, RareExemptionsTest::staleMoveForced),
           entry(Situation.STALE_MOVE_WITH_OTHER_CAUSE, RareExemptionsTest::staleMoveWithOtherCause),
@@ -119,6 +121,29 @@ public class RareExemptionsTest {
     drain("127.9.1.1", false);
     run.agents.rest();
     run.agents.repairPlanners();
+    run.agents.rest();
+  }
+
+  /// A guard keeps a dead address with a lower weight. The health states then go with the role of
+  /// the only planner.
+  private void keptWithoutStates() {
+    commit(
+        "n1",
+        new Stated.Pooled(
+            30,
+            List.of(site(1, 2), site(2, 1)),
+            List.of(),
+            OWN,
+            FAIL_OPEN,
+            "/health",
+            Catalogue.RISE,
+            new TreeMap<>(Map.of("127.9.1.1", 3, "127.9.1.2", 2))));
+    requireTwoAddresses();
+    run.agents.enableAccess();
+    run.world.dead().addAll(site(1, 2));
+    run.agents.rest();
+    run.agents.planner(0).toggleRole(Scope.STORE);
+    run.world.dead().clear();
     run.agents.rest();
   }
 
