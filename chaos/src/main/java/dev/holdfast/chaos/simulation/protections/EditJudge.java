@@ -205,6 +205,10 @@ final class EditJudge {
         world.count(Situation.ABORT_KEEPS_OVERRIDDEN);
         staged.keySet().removeIf(it -> it.owner().equals(slot.owner()));
       }
+    } else if (Slot.at(slot.owner()).stream().anyMatch(it -> isRollingOut(it, act.before()))) {
+      // A return needs no stage, but an abort restores the whole of a name that its rollout has
+      // changed.
+      staged.putIfAbsent(slot, slot.in(act.before()));
     }
     if (act.isEnactment() && !act.plan().orElseThrow().isManual()
         || act.retired().contains(slot.owner())) {

@@ -584,8 +584,7 @@ final class FailOverJudge {
 
     private boolean isKeptWithoutStates() {
       return world.exempts(
-          Situation.KEPT_WITHOUT_STATES,
-          record.members().stream().noneMatch(this::hasVerdict));
+          Situation.KEPT_WITHOUT_STATES, record.members().stream().noneMatch(this::hasVerdict));
     }
 
     /// Whether the policy asks for these values, as the manual's table of policies describes it. If

@@ -101,6 +101,24 @@ public class RareUndosTest {
     assertThat(run.waiting()).isEmpty();
   }
 
+  /// The name leaves the files and comes back, so its plan replaces the put and counts as a return.
+  @Test
+  public void anAbortRestoresAPutThatAReturnHasTakenFromANameOfItsRollOut() {
+    run.operator.setStages(SHOP);
+    commit("n1", fixed(3));
+    run.remove("n1");
+    run.operator.put(name("n1"), RecordType.TXT, TEXT);
+    run.agents.rest();
+    run.write("n2", fixed(3));
+    commit("n1", fixed(3));
+    assertThat(run.judges.view().at(name("n1")).wanted()).containsOnlyKeys(RecordType.A);
+
+    failGate();
+
+    assertThat(run.judges.view().at(name("n1")).wanted())
+        .isEqualTo(Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
+  }
+
   @Test
   public void aPutInTheFirstStageOpensNoLargerStage() {
     beginWrongRollOut();
