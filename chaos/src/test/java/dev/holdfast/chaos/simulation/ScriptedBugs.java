@@ -44,6 +44,10 @@ final class ScriptedBugs {
                 "overtaken.containsAll(plan.atomicPlans())",
                 "(plan.atomicPlans().isEmpty() || overtaken.contains(plan.generation()))")),
         of(
+            "aSmallPlanWaitsApartAgainWhenThePlanThatRepeatedItIsAbandoned",
+            "containment",
+            edit(JUDGES + "LimitJudge.java", "!isGivenUp(earlier, plan.atOpening())", "true")),
+        of(
             "theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit",
             "AssertionError",
             edit(REFUSAL + "HiddenRefusals.java", "plan.isAtomic() ||", "")),

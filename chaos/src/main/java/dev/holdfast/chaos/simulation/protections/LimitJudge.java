@@ -342,21 +342,39 @@ final class LimitJudge {
     if (chronicle.plans().get(plan.generation()).names().contains(owner)) {
       return false;
     }
-    return plan.inAtomicPlans().contains(owner)
-        || chronicle.plans().headMap(plan.generation()).reversed().values().stream()
-            .filter(it -> !it.plan().isManual() && it.names().contains(owner))
-            .findFirst()
-            .filter(it ->
-                !it.plan().isSameChangeAs(plan)
-                    && it.names().stream()
-                            .filter(name ->
-                                changedByPlan
-                                        .getOrDefault(it.plan().generation(), Set.of())
-                                        .contains(name)
-                                    || isOutstanding(it.plan(), plan.atOpening(), name))
-                            .count()
-                        <= allowed)
-            .isPresent();
+    if (plan.inAtomicPlans().contains(owner)) {
+      return true;
+    }
+    for (Chronicle.Sealed earlier :
+        chronicle.plans().headMap(plan.generation()).reversed().values()) {
+      if (earlier.plan().isManual() || !earlier.names().contains(owner)) {
+        continue;
+      }
+      if (!earlier.plan().isSameChangeAs(plan) && size(earlier, plan.atOpening()) <= allowed) {
+        return true;
+      }
+      if (!isGivenUp(earlier, plan.atOpening())) {
+        break;
+      }
+    }
+    return false;
+  }
+
+  /// Whether somebody has abandoned the plan, or the store has because a write overtook an atomic
+  /// one. The plan before it then waits again at its names.
+  private boolean isGivenUp(Chronicle.Sealed sealed, View view) {
+    Act.Submitted plan = sealed.plan();
+    return chronicle.isAbandoned(plan)
+        || plan.author() == Act.Author.ATOMIC_JOB
+            && sealed.names().stream().anyMatch(it -> view.at(it).fence() < plan.generation());
+  }
+
+  /// The number of names that a plan has changed, or has yet to change in `view`.
+  private long size(Chronicle.Sealed sealed, View view) {
+    Set<DomainName> changed = changedByPlan.getOrDefault(sealed.plan().generation(), Set.of());
+    return sealed.names().stream()
+        .filter(name -> changed.contains(name) || isOutstanding(sealed.plan(), view, name))
+        .count();
   }
 
   private boolean isOutstanding(Act.Submitted plan, View view, DomainName owner) {

@@ -82,6 +82,24 @@ public class RareOrdersTest {
   }
 
   @Test
+  public void aSmallPlanWaitsApartAgainWhenThePlanThatRepeatedItIsAbandoned() {
+    Script run = new Script(1);
+    run.agents.numberFiles();
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(20), Optional.empty());
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n1")))));
+    run.write("n1", fixed(3));
+    run.agents.rest();
+    run.write("n2 n3", fixed(3));
+    run.agents.submitAtomically();
+
+    run.operator.send(new Command.AbandonPlan(run.judges.chronicle().plans().lastKey()));
+    run.write("n3", fixed(4));
+    run.agents.rest();
+
+    assertThat(run.waiting()).containsExactly(name("n1"));
+  }
+
+  @Test
   public void theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit() {
     Script run = new Script(1);
     run.agents.numberFiles();
