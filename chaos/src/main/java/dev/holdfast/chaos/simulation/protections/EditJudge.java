@@ -137,11 +137,7 @@ final class EditJudge {
           && (back.selection() instanceof Command.Selection.Endpoints(var owners)
               ? owners.contains(slot.owner())
                   && chronicle.edits(slot).getFirst().before().equals(next)
-              : chronicle
-                  .origin(slot, slot.in(act.before()))
-                  .filter(it ->
-                      it.before().equals(next) && standsFor(act.plan().orElseThrow(), slot, it))
-                  .isPresent());
+              : undoesPlan(act, slot));
     }
     if (act.command() instanceof Command.PutRecordSets put) {
       return put.puts().stream()
@@ -153,6 +149,16 @@ final class EditJudge {
           .contains(new Command.Deletion(slot.owner(), Optional.of(slot.type())));
     }
     return act.command() instanceof Command.CreateZone;
+  }
+
+  /// Whether the record set had the plan's value, and gets the one from before an edit that has
+  /// brought it. There are several such edits if the files have returned to those of the plan.
+  private boolean undoesPlan(Act act, Slot slot) {
+    Predicate<Chronicle.Edit> isOfPlan = it -> standsFor(act.plan().orElseThrow(), slot, it);
+    return chronicle.origin(slot, slot.in(act.before())).filter(isOfPlan).isPresent()
+        && chronicle.edits(slot).stream()
+            .filter(isOfPlan)
+            .anyMatch(it -> it.before().equals(slot.in(act.after())));
   }
 
   /// Whether the edit has brought the plan's value: by the plan, by a later one, or by one that it

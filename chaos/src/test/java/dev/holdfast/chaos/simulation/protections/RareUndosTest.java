@@ -120,6 +120,22 @@ public class RareUndosTest {
   }
 
   @Test
+  public void aRollBackRestoresWhatPrecededItsPlanAfterARevertToItsFiles() {
+    Map<RecordType, Stated> entry = Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT);
+    run.write("n1", entry);
+    run.agents.rest();
+    long wrong = lastPlan();
+    run.write("n1", Map.of(RecordType.A, fixed(4), RecordType.TXT, TEXT));
+    run.agents.rest();
+    run.write("n1", entry);
+    run.agents.rest();
+
+    rollBack(wrong);
+
+    assertThat(run.judges.view().at(name("n1")).wanted()).isEqualTo(Map.of(RecordType.A, fixed(2)));
+  }
+
+  @Test
   public void aPutInTheFirstStageOpensNoLargerStage() {
     beginWrongRollOut();
     run.operator.put(name("n1"), RecordType.A, fixed(2));
