@@ -245,6 +245,9 @@ public enum Feature {
   /// An abort deletes a new subtree even if it cannot restore some other name.
   ABORTED_SUBTREES(10),
 
+  /// A plan is no repeat of one whose maker has given one of its names another value in between.
+  REPLACED_PREDECESSORS(10),
+
   /// The records that a parent zone has within another zone can be orphans, except for the
   /// delegation and its glue.
   PARENT_ORPHANS(10),

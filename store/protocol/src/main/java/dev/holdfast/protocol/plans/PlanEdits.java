@@ -48,6 +48,10 @@ public final class PlanEdits {
     for (Plan earlier :
         state.plans().byGeneration().headMap(plan.generation(), false).descendingMap().values()) {
       if (wasSealed(plan) && wasSealed(earlier) && repeats(alike.getLast(), earlier)) {
+        if (state.has(Feature.REPLACED_PREDECESSORS)
+            && isReplaced(state, earlier, alike.getLast())) {
+          break;
+        }
         alike.add(earlier);
       } else if (wasSealed(earlier) && haveSameMaker(plan, earlier)) {
         break;
@@ -72,6 +76,29 @@ public final class PlanEdits {
     return source.isPresent()
         ? source.equals(other.origin().sourceFiles().map(SourceFiles::source))
         : one.opened().author().equals(other.opened().author());
+  }
+
+  /// Whether the maker of `earlier` has given one of the names another value before `repeat`, which
+  /// somebody else has made. That plan then returns to an older version, and is a change of its
+  /// own.
+  private static boolean isReplaced(State state, Plan earlier, Plan repeat) {
+    return repeat instanceof Plan.Sealed again
+        && state
+            .plans()
+            .byGeneration()
+            .subMap(earlier.generation(), false, repeat.generation(), false)
+            .values()
+            .stream()
+            .anyMatch(it ->
+                it instanceof Plan.Sealed between
+                    && haveSameMaker(earlier, between)
+                    && differAtSomeName(between, again));
+  }
+
+  private static boolean differAtSomeName(Plan.Sealed one, Plan.Sealed other) {
+    return one.contents().endpoints().keySet().stream()
+        .filter(other.contents()::covers)
+        .anyMatch(owner -> !one.contents().wanted(owner).isSameAs(other.contents().wanted(owner)));
   }
 
   private static boolean repeats(Plan plan, Plan earlier) {
