@@ -465,10 +465,11 @@ final class LimitJudge {
     }
   }
 
-  /// The names of all plans from the same files. Those of other plans are no part of the rollout.
+  /// The names of all plans from the same files. Those of other plans, and of abandoned ones, are
+  /// no part of the rollout.
   private List<DomainName> namesOf(Act.Submitted plan) {
     return chronicle.plans().values().stream()
-        .filter(it -> it.plan().isSameChangeAs(plan))
+        .filter(it -> it.plan().isSameChangeAs(plan) && !chronicle.isAbandoned(it.plan()))
         .flatMap(it -> it.names().stream())
         .toList();
   }

@@ -136,6 +136,24 @@ public class RareUndosTest {
   }
 
   @Test
+  public void aRollOutEndsOnceThePlanWithItsLastNameIsAbandoned() {
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    commit("n2", fixed(3));
+    run.write("n1", fixed(3));
+    run.agents.plan(0, true);
+    run.operator.setStages(SHOP);
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+    run.remove("n2");
+    run.agents.rest();
+    // These are the files of the rollout again.
+    commit("n2", fixed(3));
+    run.remove("n2");
+
+    passAllGates();
+  }
+
+  @Test
   public void aPutInTheFirstStageOpensNoLargerStage() {
     beginWrongRollOut();
     run.operator.put(name("n1"), RecordType.A, fixed(2));
