@@ -47,6 +47,7 @@ final class DeadEditJudge {
             .stream()
                 .flatMap(it -> was.answer(it, client).stream().map(text -> new Value(it, text)))
                 .filter(it -> !world.isFoundDown(act.before(), was, it.type, it.text))
+                .filter(it -> !diesAnyway(act, owner, was, it.type, client))
                 .toList();
     if (working.isEmpty()
         || !answer.stream().allMatch(text -> isDead(act, was, name, new Value(type, text)))
@@ -71,6 +72,21 @@ final class DeadEditJudge {
       throw Property.FAIL_OVER.broken(
           "an edit turns a working answer into a dead one", was, name, world.dead());
     }
+  }
+
+  /// Whether the clients have got their answer from another name, the target of an ALIAS or the
+  /// wildcard, which the same command leaves with only dead values. They would lose their working
+  /// answer without the edit of `owner` too, and the edit of that other name is judged by itself.
+  private boolean diesAnyway(
+      Act act, DomainName owner, View.Name was, RecordType type, Stated.Client client) {
+    View after = act.after();
+    View.Name unedited = was.owner().equals(owner) ? was : after.at(was.owner());
+    SortedSet<String> values =
+        unedited.wanted().get(type) instanceof Stated.Alias(String target, _)
+            ? world.resolve(after, target, type, client)
+            : unedited.answer(type, client);
+    return !values.isEmpty()
+        && values.stream().allMatch(value -> world.isFoundDown(after, unedited, type, value));
   }
 
   /// A value that becomes static is as dead as its last check has found it. The same command may

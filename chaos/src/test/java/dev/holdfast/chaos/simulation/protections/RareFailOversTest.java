@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -357,5 +358,21 @@ public class RareFailOversTest {
 
     assertThat(run.store.state().verdicts().byCheck()).hasSize(2);
     assertThat(run.addresses("n1")).containsExactlyElementsOf(site(2, 1));
+  }
+
+  @Test
+  public void theEditOfAnAliasPassesIfAnOverrideLetsItsEarlierTargetDie() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 2), site(2, 2))));
+    run.writeAlias("n2", "n1");
+    run.writeAlias("n3", "n2");
+    kill(run, site(1, 2));
+    run.operator.grant(List.of(Guards.DEAD_ANSWER), List.of(name("n1")), 1);
+
+    run.write("n1", pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    run.writeAlias("n3", "n1");
+    run.agents.rest();
+
+    assertThat(run.waiting()).isEmpty();
+    assertThat(run.addresses("n3")).containsExactlyElementsOf(site(1, 2));
   }
 }
