@@ -343,6 +343,34 @@ public class RareFailOversTest {
     assertThat(run.addresses("n1")).containsExactlyElementsOf(site(2, 2));
   }
 
+  /// The planner of `brand` stops before it has run the check with the schedule that `shop` has.
+  @Test
+  public void aZoneKeepsTheHealthStatesOfAnEarlierScheduleUntilItHasItsOwn() {
+    Script run = new Script(2);
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(2, 2)));
+    DomainName other = DomainName.of("b1." + Catalogue.BRAND);
+    run.write(List.of(other), Map.of(RecordType.A, record));
+    run.write("n1", record);
+    kill(run, site(2, 1));
+    run.agents.planner(1).pause();
+    run.write(List.of(other), Map.of(RecordType.A, record.withOtherSchedule()));
+    run.write("n1", record.withOtherSchedule());
+    run.agents.round();
+    run.agents.round();
+    assertThat(run.waiting()).isEmpty();
+    run.agents.enableAccess();
+    run.agents.planner(0).toggleRole(Scope.STORE);
+    run.agents.planner(1).toggleRole(Scope.STORE);
+    run.agents.planner(0).toggleRole(new Scope.OneZone(SHOP));
+    run.agents.planner(1).toggleRole(new Scope.OneZone(Catalogue.BRAND));
+
+    run.world.pass(Reports.MINUTE);
+    run.agents.rest();
+
+    assertThat(run.world.ballots().verdict(other, record.probe(site(2, 1).getFirst())))
+        .contains(BackendResult.DOWN);
+  }
+
   @Test
   public void clientsDoNotMoveToAPoolBecauseOfItsFirstSuccess() {
     Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 4), site(2, 1))));

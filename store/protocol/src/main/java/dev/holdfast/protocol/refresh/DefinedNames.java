@@ -7,6 +7,7 @@ import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.HealthCheck;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,13 +72,21 @@ final class DefinedNames {
     return CheckKey.parse(key).withoutSchedule().text().hashCode();
   }
 
-  /// Whether a name has this check, or has it with another schedule and without a verdict.
+  /// Whether a name has this check, or has it with another schedule and may lack a verdict.
   boolean needsVerdict(String key, Verdicts verdicts) {
     return byCheck.getOrDefault(hash(key), Set.of()).stream()
         .flatMap(it -> it.definition.checks().stream())
         .map(HealthCheck::key)
-        .anyMatch(used ->
-            used.equals(key) || hash(used) == hash(key) && verdicts.ballots(used).isEmpty());
+        .anyMatch(
+            used -> used.equals(key) || hash(used) == hash(key) && standsIn(key, used, verdicts));
+  }
+
+  /// Whether `key` has a ballot for zones whose planners have none on `used`. The ballots of other
+  /// zones do not count there.
+  private static boolean standsIn(String key, String used, Verdicts verdicts) {
+    Set<String> callers = Verdicts.callersOf(verdicts.ballots(used));
+    return verdicts.ballots(key).stream()
+        .anyMatch(it -> Collections.disjoint(it.callers(), callers));
   }
 
   /// A single value takes a much smaller set than several do, so this may return another set.
