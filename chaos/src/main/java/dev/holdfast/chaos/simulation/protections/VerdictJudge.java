@@ -56,16 +56,27 @@ final class VerdictJudge {
     stepEvents.report.ifPresent(
         part -> part.removed().forEach(probe -> checks.add(Checks.key(probe))));
 
+    List<Probe> reported =
+        stepEvents.report.stream().flatMap(part -> part.results().keySet().stream()).toList();
+    List<Probe> probes =
+        checks.stream()
+            .map(Checks::probe)
+            .sorted(Comparator.comparingInt(reported::indexOf))
+            .toList();
     for (DomainName zone : Catalogue.ZONES) {
-      // A check can begin with the count that its other schedule had before this step.
+      // A check can begin with the count that its other schedule had before this step, or has got
+      // from an earlier result of the same report.
       Map<Probe, Optional<Ballots.Count>> next = new HashMap<>();
-      for (String check : checks) {
-        Probe probe = Checks.probe(check);
-        Optional<Ballot> ballot = stored.ballot(check, caller -> world.mayPlan(caller, zone));
-        next.put(
-            probe,
-            new Difference(zone, probe, stepEvents, origin(zone, probe, ballot, stepEvents))
-                .judged(ballot));
+      for (Probe probe : probes) {
+        Optional<Ballot> ballot =
+            stored.ballot(Checks.key(probe), caller -> world.mayPlan(caller, zone));
+        Optional<Ballots.Count> origin = origin(zone, probe, ballot, stepEvents);
+        if (origin.isPresent()
+            && !world.ballots().at(zone).containsKey(probe)
+            && reported.contains(probe.sibling())) {
+          origin = next.getOrDefault(probe.sibling(), origin);
+        }
+        next.put(probe, new Difference(zone, probe, stepEvents, origin).judged(ballot));
       }
       next.forEach(
           (probe, count) -> world.ballots().at(zone).compute(probe, (_, _) -> count.orElse(null)));

@@ -19,6 +19,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -402,5 +403,28 @@ public class RareFailOversTest {
 
     assertThat(run.waiting()).isEmpty();
     assertThat(run.addresses("n3")).containsExactlyElementsOf(site(1, 2));
+  }
+
+  /// The result of the new check is older than the failure, but that of the old check is not.
+  @Test
+  public void anEditedScheduleInheritsAStateThatTheSameReportHasChanged() {
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(2, 2)));
+    Script run = startWith(1, record);
+    Probe old = record.probe(site(2, 1).getFirst());
+    run.write("n2", record.withOtherSchedule());
+    run.agents.planner(0).plan(true);
+    long early = run.store.state().revision();
+    Checks.Result failure = new Checks.Result(BackendResult.DOWN, early, false);
+    Checks.send(
+        run.judges,
+        new Reports.Part(new Reporter("planner-1", "planner-1"), Map.of(old, failure), List.of()));
+
+    Map<Probe, Checks.Result> results = new LinkedHashMap<>();
+    results.put(old, new Checks.Result(BackendResult.UP, run.store.state().revision(), false));
+    results.put(old.sibling(), new Checks.Result(BackendResult.UP, early, false));
+    Checks.send(run.judges, new Reports.Part(new Reporter("late", "late"), results, List.of()));
+
+    assertThat(run.world.ballots().at(SHOP).get(old.sibling()).verdict())
+        .isEqualTo(BackendResult.UP);
   }
 }
