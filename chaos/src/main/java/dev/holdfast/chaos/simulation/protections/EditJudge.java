@@ -224,12 +224,15 @@ final class EditJudge {
     }
   }
 
-  /// Whether an undo would take a name's addresses although the wildcard stays hidden from it: by a
-  /// later TXT record, or by another name of its subtree that the undo has to leave.
+  /// Whether an undo would take a name's addresses although the wildcard cannot replace them: it
+  /// has none itself, or stays hidden by a later TXT record or by another name of the subtree that
+  /// the undo has to leave.
   private boolean wouldLoseAddresses(
       Act act, DomainName owner, Function<Slot, Optional<Stated>> undone) {
     return !act.before().at(owner).addresses().isEmpty()
         && (undone.apply(new Slot(owner, RecordType.TXT)).isPresent()
+            || Catalogue.isBelowWildcard(owner)
+                && act.after().at(Catalogue.WILDCARD).addresses().isEmpty()
             || WideCatalogue.SUBTREE.contains(owner)
                 && WideCatalogue.SUBTREE.stream()
                     .anyMatch(it -> !it.equals(owner) && stays(act, it, undone)))

@@ -267,8 +267,8 @@ public enum Situation implements Counted {
       "edits of a CNAME that did not arrive because its new target has failed closed",
       "The rule never-empty keeps the earlier target until the new one answers again."),
   UNDO_KEEPS_ADDRESS(
-      "new names that an undo left because of a later TXT record or a name of their subtree",
-      "That record or name would still hide the wildcard, and leave the name without an address."),
+      "new names that an undo left because their wildcard would not give them an address",
+      "The wildcard has none, or a later TXT record or a name of their subtree would still hide it."),
   ABORT_KEEPS_OVERRIDDEN(
       "changes that no abort undoes because they skipped the stages",
       "An operator has lifted the stages for an urgent correction."),

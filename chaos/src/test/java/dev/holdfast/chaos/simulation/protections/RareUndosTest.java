@@ -378,4 +378,35 @@ public class RareUndosTest {
 
     assertThat(run.waiting()).containsExactly(name("n1"), name("n2"));
   }
+
+  @Test
+  public void aRollBackLeavesANewNameWhoseWildcardHasFailedClosed() {
+    letWildcardFailClosed();
+    commit("a.w n1", fixed(3));
+    killWildcard();
+    rollBack(lastPlan());
+    assertThat(run.waiting()).containsExactly(name("n1"));
+  }
+
+  @Test
+  public void anAbortLeavesANewNameWhoseWildcardHasFailedClosed() {
+    letWildcardFailClosed();
+    run.operator.setStages(SHOP);
+    commit("a.w", fixed(3));
+    killWildcard();
+    run.operator.send(
+        new Command.AbortRollOut(SHOP, run.operator.rollOut(SHOP).orElseThrow().id()));
+    assertThat(run.operator.rollOut(SHOP)).isPresent();
+    assertThat(run.addresses("a.w")).hasSize(3);
+  }
+
+  private void letWildcardFailClosed() {
+    run.operator.allowFailingClosed(List.of(SHOP));
+    commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));
+  }
+
+  private void killWildcard() {
+    run.world.dead().addAll(site(2, 2));
+    run.agents.rest();
+  }
 }
