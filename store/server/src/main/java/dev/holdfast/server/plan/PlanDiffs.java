@@ -74,6 +74,8 @@ final class PlanDiffs {
         request.getWithOverride() && after.isEmpty()
             ? OverrideSearch.of(judged, moment.now()).toBuilder()
             : DiffPlanResponse.newBuilder();
+    var ofWholeChange =
+        preview.refusalsOfWholeChange().stream().limit(Limits.NAMES_PER_CALL).toList();
     return response
         .setHeader(warnings.addedTo(headers.of(moment)))
         .addAllEndpoints(filled.messages())
@@ -81,9 +83,8 @@ final class PlanDiffs {
         .setAlreadyLiveCount(preview.alreadyLiveCount())
         .setWouldRefuseCount(preview.refusedCount())
         .addAllChangeRefusals(
-            preview.refusalsOfWholeChange().stream()
-                .limit(Limits.NAMES_PER_CALL)
-                .map(refusal -> Refusals.previewed(refusal, command, moment.state()))
+            ofWholeChange.stream()
+                .map(refusal -> Refusals.previewed(refusal, ofWholeChange, command, moment.state()))
                 .toList())
         .setReviewDigest(judged.digest())
         .setNextPageToken(filled.nextToken())

@@ -259,9 +259,9 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     part.setAlreadyLiveCount(unchanged)
         .setWouldRefuseCount(refused)
         .setWouldEnactCount(endpoints.size() - unchanged - refused);
-    preview.refusalsOfWholeChange().stream()
-        .limit(Limits.NAMES_PER_CALL)
-        .forEach(it -> part.addChangeRefusals(diff.message(it, List.of())));
+    var ofWholeChange =
+        preview.refusalsOfWholeChange().stream().limit(Limits.NAMES_PER_CALL).toList();
+    ofWholeChange.forEach(it -> part.addChangeRefusals(diff.message(it, ofWholeChange)));
     endpoints.forEach((owner, desired) -> {
       EndpointDiff endpoint =
           planned.containsKey(owner)
