@@ -248,6 +248,10 @@ public enum Feature {
   /// A plan is no repeat of one whose maker has given one of its names another value in between.
   REPLACED_PREDECESSORS(10),
 
+  /// The rollback of a plan restores each record set as it was before its own edit, even if an
+  /// earlier edit at that name is undone too.
+  RESTORED_BY_RECORD_SET(10),
+
   /// The records that a parent zone has within another zone can be orphans, except for the
   /// delegation and its glue.
   PARENT_ORPHANS(10),

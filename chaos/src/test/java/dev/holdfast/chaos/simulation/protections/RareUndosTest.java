@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.simulation.QuietAgents;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.GateAnswer;
 import java.util.List;
@@ -398,6 +399,25 @@ public class RareUndosTest {
         new Command.AbortRollOut(SHOP, run.operator.rollOut(SHOP).orElseThrow().id()));
     assertThat(run.operator.rollOut(SHOP)).isPresent();
     assertThat(run.addresses("a.w")).hasSize(3);
+  }
+
+  /// The frozen name keeps the first plan unfinished, so the second one stands for both.
+  @Test
+  public void theRollBackOfARepeatRestoresAPutThatOnlyTheRepeatHasOverwritten() {
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    run.agents.planner(0).pause();
+    run.write("n1 n2", fixed(3));
+    List<DomainName> names = List.of(name("n1"), name("n2"));
+    run.operator.submit(run.files(), names::contains);
+    run.agents.rest();
+    run.operator.put(name("n1"), RecordType.TXT, TEXT);
+    run.operator.submit(run.files(), names::contains);
+    run.agents.rest();
+
+    rollBack(lastPlan());
+
+    assertThat(run.judges.view().at(name("n1")).wanted())
+        .isEqualTo(Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
   }
 
   private void letWildcardFailClosed() {

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.undo;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.plans.AddedNames;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.plans.PlanEdits;
@@ -70,14 +71,30 @@ public final class EarlierValues {
     } else if (edits.isEmpty()) {
       addFromHistory(name);
     } else {
-      Live earlier =
-          edits.stream()
-              .map(SetEdit::before)
-              .min(Comparator.comparingLong(Live::generation))
-              .orElseThrow();
-      List<RecordType> gone = firstSetsToDelete(addedNames, name, earlier.wanted());
-      restore(name, types(edits, gone), earlier.wanted().taking(gone, Wanted.NONE).orElseThrow());
+      Wanted earlier = before(edits);
+      List<RecordType> gone = firstSetsToDelete(addedNames, name, earlier);
+      restore(name, types(edits, gone), earlier.taking(gone, Wanted.NONE).orElseThrow());
     }
+  }
+
+  /// The name before the oldest edit. A put may lie between a plan and its repeat, so a record set
+  /// that one of them has edited is as it was before that edit, unless a CNAME would not stand
+  /// alone.
+  private Wanted before(List<SetEdit> edits) {
+    Wanted earlier =
+        edits.stream()
+            .map(SetEdit::before)
+            .min(Comparator.comparingLong(Live::generation))
+            .orElseThrow()
+            .wanted();
+    if (state.has(Feature.RESTORED_BY_RECORD_SET)) {
+      for (SetEdit edit : edits) {
+        if (plan.orElseThrow().standsFor(edit.generation())) {
+          earlier = earlier.taking(List.of(edit.type()), edit.before().wanted()).orElse(earlier);
+        }
+      }
+    }
+    return earlier;
   }
 
   /// The name stays, because the rollback restores other record sets there. So its first record
