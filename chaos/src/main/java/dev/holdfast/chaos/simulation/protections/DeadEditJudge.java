@@ -67,8 +67,7 @@ final class DeadEditJudge {
         && !world.exempts(
             Situation.DEAD_BEFORE_EDIT,
             working.stream()
-                .allMatch(
-                    it -> !hasVerdict(was, it.type, it.text) && isDead(act, was, name, it)))) {
+                .allMatch(it -> !hasVerdict(was, it.type, it.text) && isExposed(act, name, it)))) {
       throw Property.FAIL_OVER.broken(
           "an edit turns a working answer into a dead one", was, name, world.dead());
     }
@@ -96,6 +95,13 @@ final class DeadEditJudge {
         ? world.isFoundDown(act.before(), was, value.type, value.text)
         : world.isFoundDown(act.before(), name, value.type, value.text)
             && world.isFoundDown(act.after(), name, value.type, value.text);
+  }
+
+  /// Whether the checks that the edit brings find an earlier value dead. At the target of an ALIAS,
+  /// the same command may add or remove that value.
+  private boolean isExposed(Act act, View.Name name, Value value) {
+    return Stream.of(act.before(), act.after())
+        .anyMatch(view -> world.isFoundDown(view, name, value.type, value.text));
   }
 
   private boolean hasVerdict(View.Name name, RecordType type, String value) {

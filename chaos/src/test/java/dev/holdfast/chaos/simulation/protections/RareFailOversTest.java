@@ -43,6 +43,11 @@ public class RareFailOversTest {
     return run;
   }
 
+  private static Map<RecordType, Stated> aliasOf(String label) {
+    Stated alias = new Stated.Alias(name(label).toString());
+    return Map.of(RecordType.A, alias, RecordType.AAAA, alias);
+  }
+
   private static void kill(Script run, List<String> servers) {
     run.world.dead().addAll(servers);
     run.agents.rest();
@@ -426,5 +431,20 @@ public class RareFailOversTest {
 
     assertThat(run.world.ballots().at(SHOP).get(old.sibling()).verdict())
         .isEqualTo(BackendResult.UP);
+  }
+
+  /// The checks of `n1` show that the static answer of `front` has not worked.
+  @Test
+  public void aDeadStaticAnswerMayBecomeAnAliasOfAPoolThatShrinksInTheSamePlan() {
+    Script run = startWith(1, pooled(KEEP_LAST, OWN, List.of(site(1, 2))));
+    DomainName alias = DomainName.of("front." + Catalogue.BRAND);
+    run.write(List.of(alias), aliasOf("front"));
+    kill(run, site(1, 2));
+
+    run.write("n1", pooled(KEEP_LAST, OWN, List.of(site(1, 1))));
+    run.write(List.of(alias), aliasOf("n1"));
+    run.agents.rest();
+
+    assertThat(run.waiting()).isEmpty();
   }
 }
