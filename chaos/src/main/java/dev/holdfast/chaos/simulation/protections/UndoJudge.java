@@ -102,7 +102,7 @@ final class UndoJudge {
 
   private void noteUnreached(Act act, Chronicle.Sealed sealed, Slot slot) {
     Undone value = new Undone(slot, slot.in(sealed.plan().files()), sealed.plan());
-    if (value.isIn(act.before()) || value.isIn(act.after())) {
+    if (value.isIn(act.before()) || value.isIn(act.after()) || isSuperseded(act.before(), value)) {
       return;
     }
     Optional<Situation> exemption = whyNotRejected(act, sealed, slot);
@@ -111,6 +111,16 @@ final class UndoJudge {
     } else if (undone.add(value)) {
       world.count(Situation.UNREACHED_REJECTED);
     }
+  }
+
+  /// Whether a newer plan from files is live with another value, so that this one is no longer to
+  /// come. That plan has made no edit if it is a revert.
+  private boolean isSuperseded(View view, Undone value) {
+    Chronicle.Sealed live = chronicle.plans().get(view.at(value.slot.owner()).fence());
+    return live != null
+        && !live.plan().isManual()
+        && live.plan().generation() > value.plan.generation()
+        && value.slot.in(live.plan().files()).equals(value.slot.in(view));
   }
 
   private Optional<Situation> whyNotRejected(Act act, Chronicle.Sealed sealed, Slot slot) {

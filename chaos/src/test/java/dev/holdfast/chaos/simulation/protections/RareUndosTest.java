@@ -420,6 +420,24 @@ public class RareUndosTest {
         .isEqualTo(Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
   }
 
+  @Test
+  public void aRollBackRejectsNoValueThatARevertHasReplacedWhileItWaited() {
+    Command.Held held = new Command.Held.Endpoints(List.of(name("n1")));
+    run.operator.send(new Command.Freeze(held));
+    commit("n1", fixed(3));
+    long wrong = lastPlan();
+    PlanFiles wrongFiles = run.files();
+    commit("n1", fixed(2));
+    run.operator.send(new Command.Unfreeze(held));
+    run.agents.rest();
+    rollBack(wrong);
+
+    run.operator.submit(wrongFiles, name("n1")::equals);
+    run.agents.round();
+
+    assertThat(run.addresses("n1")).hasSize(3);
+  }
+
   private void letWildcardFailClosed() {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));
