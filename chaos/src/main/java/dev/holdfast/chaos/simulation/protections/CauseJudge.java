@@ -100,7 +100,7 @@ final class CauseJudge {
     if (IntStream.range(0, earlier.values.size())
         .anyMatch(
             i -> earlier.values.get(i).drained.compareTo(present.values.get(i).drained) < 0)) {
-      name.pooled().keySet().forEach(type -> judgeDrain(was, name, type, earlier, present));
+      name.pooled().keySet().forEach(type -> judgeDrain(view, was, name, type, earlier, present));
     }
     if (!present.values.equals(earlier.values)) {
       world.count(Situation.CHANGED_BY_FACTS);
@@ -127,7 +127,7 @@ final class CauseJudge {
   /// A drain moves no client from a working value to one that only a stale health state calls
   /// healthy.
   private void judgeDrain(
-      View.Name was, View.Name name, RecordType type, Inputs earlier, Inputs present) {
+      View view, View.Name was, View.Name name, RecordType type, Inputs earlier, Inputs present) {
     DomainName owner = name.owner();
     Stated.Pooled record = name.pooled().get(type);
     for (Stated.Client client : Stated.Client.values()) {
@@ -147,7 +147,11 @@ final class CauseJudge {
               Situation.STALE_MOVE_FROM_WEAK_POOL, wouldLeaveAnyway(owner, record, left))
           && !world.exempts(
               Situation.STALE_MOVE_TO_UNDRAINED,
-              answer.stream().anyMatch(keptOut.get(owner)::contains))) {
+              answer.stream()
+                  .anyMatch(value ->
+                      keptOut.get(owner).contains(value)
+                          || world.drained(view, owner, record.probe(value))
+                              != World.Drained.NO))) {
         throw Property.FAIL_OVER.broken(
             "a drain moves clients because of a stale health state", was, name);
       }

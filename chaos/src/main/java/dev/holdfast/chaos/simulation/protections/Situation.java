@@ -132,7 +132,7 @@ public enum Situation implements Counted {
       "moves on a stale health state to the default answer",
       "The default answer is the last resort, whatever is known of it."),
   STALE_MOVE_TO_UNDRAINED(
-      "moves on a stale health state to a value whose drain has ended",
+      "moves on a stale health state to a value whose drain has ended or is ignored",
       "The store trusts a value that only a drain has kept out."),
   UNCHECKED_PLAN_OF_PERSON(
       "plans of people and jobs that went live before their new checks had results",

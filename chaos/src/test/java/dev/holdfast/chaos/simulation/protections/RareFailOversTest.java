@@ -447,4 +447,21 @@ public class RareFailOversTest {
 
     assertThat(run.waiting()).isEmpty();
   }
+
+  @Test
+  public void clientsReturnToTheirPoolIfAllBackendsAreDrainedWhileThePlannerIsSilent() {
+    Script run = startWith(1, pooled(KEEP_LAST, OWN, List.of(site(1, 2), site(2, 1))));
+    kill(run, site(1, 2));
+    drain(run, "127.9.1.1", false);
+    run.world.dead().remove("127.9.1.1");
+    run.agents.rest();
+    run.agents.planner(0).pause();
+    run.world.pass(Reports.MINUTE);
+    run.agents.rest();
+
+    drain(run, "127.9.2.1", false);
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactly("127.9.1.1");
+  }
 }
