@@ -205,8 +205,8 @@ final class SourceMutations {
             "(Retire|Delete)",
             edit(
                 "source/Sources.java",
-                "over(name).stream().anyMatch(",
-                "over(name).stream().limit(1).anyMatch(")),
+                "onSideOf(name, zones).stream()",
+                "onSideOf(name, zones).stream().limit(1)")),
         Mutation.in(
             "Head_teams",
             "a name of the files deleted directly",
