@@ -54,7 +54,8 @@ public final class TextChecks {
                 text,
                 "has typographic quotes, which clients get as part of the text; remove them"));
       }
-      if (INNER_QUOTES.matcher(text).find()) {
+      // The pattern would try every position of every TXT value that is put.
+      if (text.indexOf('"') >= 0 && INNER_QUOTES.matcher(text).find()) {
         warnings.accept(
             pasted(
                 Check.INNER_QUOTES,
@@ -92,15 +93,10 @@ public final class TextChecks {
   }
 
   private static String joined(Rdata strings) {
-    ByteArrayOutputStream text = new ByteArrayOutputStream(strings.length());
-    int nextLength = 0;
-    for (int i = 0; i < strings.length(); i++) {
-      int octet = Byte.toUnsignedInt(strings.octetAt(i));
-      if (i == nextLength) {
-        nextLength += octet + 1;
-      } else {
-        text.write(octet);
-      }
+    byte[] octets = strings.toBytes();
+    ByteArrayOutputStream text = new ByteArrayOutputStream(octets.length);
+    for (int at = 0; at < octets.length; at += 1 + Byte.toUnsignedInt(octets[at])) {
+      text.write(octets, at + 1, Math.min(Byte.toUnsignedInt(octets[at]), octets.length - at - 1));
     }
     return text.toString(StandardCharsets.UTF_8);
   }
