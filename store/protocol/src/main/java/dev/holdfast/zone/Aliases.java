@@ -107,35 +107,35 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
 
   /// These aliases and those of `zone` at and below `top`.
   Aliases withAll(Zone zone, DomainName top, Zones zones) {
-    Aliases all = this;
-    for (Map.Entry<DomainName, Endpoint> entry : contents(zone, top, zones)) {
-      all = all.moved(entry.getKey(), Optional.empty(), Optional.of(entry.getValue()));
-    }
-    return all;
+    return adding(contents(zone, top, zones));
   }
 
   /// These aliases less those of `zone` at and below `top`.
   Aliases withoutAll(Zone zone, DomainName top, Zones zones) {
-    Aliases left = this;
-    for (Map.Entry<DomainName, Endpoint> entry : contents(zone, top, zones)) {
-      left = left.moved(entry.getKey(), Optional.of(entry.getValue()), Optional.empty());
-    }
-    return left;
+    return removing(contents(zone, top, zones));
   }
 
   /// These aliases and those that `zone` has at and below `top`, on the parent's side.
   Aliases withParentSide(Zone zone, DomainName top, Zones zones) {
+    return adding(parentSide(zone, top, zones));
+  }
+
+  /// These aliases less those that `zone` has at and below `top`, on the parent's side.
+  Aliases withoutParentSide(Zone zone, DomainName top, Zones zones) {
+    return removing(parentSide(zone, top, zones));
+  }
+
+  private Aliases adding(List<Map.Entry<DomainName, Endpoint>> names) {
     Aliases all = this;
-    for (Map.Entry<DomainName, Endpoint> entry : parentSide(zone, top, zones)) {
+    for (Map.Entry<DomainName, Endpoint> entry : names) {
       all = all.moved(entry.getKey(), Optional.empty(), Optional.of(entry.getValue()));
     }
     return all;
   }
 
-  /// These aliases less those that `zone` has at and below `top`, on the parent's side.
-  Aliases withoutParentSide(Zone zone, DomainName top, Zones zones) {
+  private Aliases removing(List<Map.Entry<DomainName, Endpoint>> names) {
     Aliases left = this;
-    for (Map.Entry<DomainName, Endpoint> entry : parentSide(zone, top, zones)) {
+    for (Map.Entry<DomainName, Endpoint> entry : names) {
       left = left.moved(entry.getKey(), Optional.of(entry.getValue()), Optional.empty());
     }
     return left;
