@@ -414,7 +414,7 @@ final class Keys {
           "journal.max_age",
           ValueTypes.duration("1h", "3660d"),
           "90d",
-          "How long the [journal](../tasks/operating.md#journal-retention-and-export) keeps its entries.");
+          "How long the [audit log](../tasks/operating.md#audit-log-retention-and-export) keeps its entries.");
   static final Key<Optional<Long>> JOURNAL_MAX_SIZE =
       key(
           "journal.max_size",
