@@ -48,7 +48,7 @@ class LaggingNetworkTest {
   private final RecordSet all =
       new RecordSet(RecordType.A, 60, members.stream().map(Pool.Member::value).toList());
 
-  /// docs/reference/benchmarks.md has these figures.
+  /// docs/reference/plan-files.md has these figures.
   @Test
   void dampingReducesChangesAndRemovedCapacity() {
     List<Result> results =
