@@ -43,6 +43,25 @@ class ZoneFileSoaIT {
   }
 
   @Test
+  void theFirstSoaOfASourceReplacesTheDefaultWhateverItsSerial() throws IOException {
+    String zone = "default.file-soa.test.";
+    done("zone", "create", zone, "--name-server", "ns1.example.net.");
+    done("zone", "set-soa", zone, "--serial", "500");
+    String file = write(zone, 1, 45);
+
+    done("plan", "submit", file, "--enact");
+    assertThat(live(zone)).as("without a source").isEqualTo("501 60");
+    assertThat(done("plan", "diff", file).out()).contains("is behind the zone's");
+
+    assertThat(done("plan", "diff", file, "--source", "default-soa").out())
+        .contains("  + 300 SOA ns1.example.net. noc.example.net. 502 7200 3600 1209600 45");
+    assertThat(done("plan", "submit", file, "--source", "default-soa", "--enact").err())
+        .contains("has a new SOA");
+    assertThat(live(zone)).isEqualTo("502 45");
+    done("source", "forget", "default-soa");
+  }
+
+  @Test
   void aSourceWaitsForAFreezeAndLeavesAManualChange() throws IOException {
     String zone = "source.file-soa.test.";
     String file = write(zone, 100, 3600);

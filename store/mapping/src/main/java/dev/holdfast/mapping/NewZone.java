@@ -2,18 +2,13 @@ package dev.holdfast.mapping;
 
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.RecordSet;
-import dev.holdfast.v1.Soa;
+import dev.holdfast.zone.Soa;
 import java.util.List;
 
 /// The request for a zone that a command or the console creates, with the default SOA fields.
 public final class NewZone {
 
   public static final int TTL_SECONDS = 3_600;
-
-  public static final int REFRESH_SECONDS = 3_600;
-  public static final int RETRY_SECONDS = 600;
-  public static final int EXPIRE_SECONDS = 604_800;
-  public static final int MINIMUM_SECONDS = 60;
 
   private NewZone() {}
 
@@ -23,13 +18,13 @@ public final class NewZone {
     return CreateZoneRequest.newBuilder()
         .setName(zone)
         .setSoa(
-            Soa.newBuilder()
+            dev.holdfast.v1.Soa.newBuilder()
                 .setPrimaryNameServer(servers.getFirst())
-                .setResponsibleMailbox(zone.equals(".") ? "hostmaster." : "hostmaster." + zone)
-                .setRefreshSeconds(REFRESH_SECONDS)
-                .setRetrySeconds(RETRY_SECONDS)
-                .setExpireSeconds(EXPIRE_SECONDS)
-                .setMinimumSeconds(MINIMUM_SECONDS)
+                .setResponsibleMailbox(Soa.defaultMailbox(zone))
+                .setRefreshSeconds(Soa.DEFAULT_REFRESH_SECONDS)
+                .setRetrySeconds(Soa.DEFAULT_RETRY_SECONDS)
+                .setExpireSeconds(Soa.DEFAULT_EXPIRE_SECONDS)
+                .setMinimumSeconds(Soa.DEFAULT_MINIMUM_SECONDS)
                 .setTtlSeconds(ttlSeconds))
         .addApex(
             RecordSet.newBuilder().setType("NS").setTtlSeconds(ttlSeconds).addAllValues(servers));

@@ -265,7 +265,10 @@ public enum Feature {
 
   /// A rollback during a rollout also rejects an undone value where a planner will repeat it,
   /// because another write has overtaken its plan.
-  OVERTAKEN_IN_ROLL_OUTS(10);
+  OVERTAKEN_IN_ROLL_OUTS(10),
+
+  /// A zone with the default SOA takes the fields of a source's first SOA, whatever its serial.
+  DEFAULT_SOAS(10);
 
   private final int format;
 

@@ -13,12 +13,17 @@ public record FileSoa(Soa fields, Serial serial) {
   ///
   /// Only the fields that differ from `last` are taken. A manual change thus stays until the file
   /// changes the same field, and a new serial does not publish values that were never in force.
-  /// Without `last`, the serials decide: a file that is behind the zone gives it nothing.
+  /// Without `last`, the serials decide: a file that is behind the zone gives it nothing, unless
+  /// the zone has only default fields. Every write raises the serial of such a zone, so its serial
+  /// says nothing about the age of the file.
   ///
   /// @param last what the same files stated before
-  public FileSoa appliedTo(FileSoa live, Optional<FileSoa> last) {
+  /// @param replacesDefault whether `live` has the default fields, and these give way
+  public FileSoa appliedTo(FileSoa live, Optional<FileSoa> last, boolean replacesDefault) {
     if (last.isEmpty()) {
-      return live.serial.isAfter(serial) ? live : this;
+      return live.serial.isAfter(serial)
+          ? new FileSoa(replacesDefault ? fields : live.fields, live.serial)
+          : this;
     }
     Edit edit = new Edit(last.get().fields, fields, live.fields);
     return new FileSoa(

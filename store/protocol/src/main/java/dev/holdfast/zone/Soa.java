@@ -22,6 +22,11 @@ public record Soa(
     int expireSeconds,
     int minimumSeconds) {
 
+  public static final int DEFAULT_REFRESH_SECONDS = 3_600;
+  public static final int DEFAULT_RETRY_SECONDS = 600;
+  public static final int DEFAULT_EXPIRE_SECONDS = 604_800;
+  public static final int DEFAULT_MINIMUM_SECONDS = 60;
+
   public Soa {
     if (ttlSeconds < 0
         || refreshSeconds < 0
@@ -30,5 +35,21 @@ public record Soa(
         || minimumSeconds < 0) {
       throw new InvalidRecordException("a time in the SOA is not in 0..2147483647 seconds");
     }
+  }
+
+  /// The mailbox of a zone that was created without one.
+  public static String defaultMailbox(String zone) {
+    return zone.equals(".") ? "hostmaster." : "hostmaster." + zone;
+  }
+
+  /// Whether nobody has chosen a mailbox or a timer for `zone`. The primary and the TTL do not
+  /// count, because a new zone gets them from its NS records. The state machine uses this rule, so
+  /// other defaults need a new format.
+  public boolean isDefaultOf(DomainName zone) {
+    return refreshSeconds == DEFAULT_REFRESH_SECONDS
+        && retrySeconds == DEFAULT_RETRY_SECONDS
+        && expireSeconds == DEFAULT_EXPIRE_SECONDS
+        && minimumSeconds == DEFAULT_MINIMUM_SECONDS
+        && mailbox.toString().equals(defaultMailbox(zone.toString()));
   }
 }

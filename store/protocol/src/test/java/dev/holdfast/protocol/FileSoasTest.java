@@ -37,6 +37,8 @@ class FileSoasTest {
   private static final DomainName ZONE = DomainName.of("example.");
   private static final DomainName WWW = DomainName.of("www.example.");
   private static final DomainName SHOP = DomainName.of("shop.example.");
+  private static final Soa DEFAULT =
+      new Soa(3_600, SHOP, DomainName.of("hostmaster.example."), 3_600, 600, 604_800, 60);
   private static final long UNVERSIONED = 0;
 
   private final StoreFixture store = StoreFixture.withZone();
@@ -119,6 +121,50 @@ class FileSoasTest {
     FileSoa before = live();
     offer(1, soa(1, 45));
     assertThat(live()).isEqualTo(before);
+  }
+
+  @Test
+  void aZoneWithTheDefaultSoaTakesTheFirstFieldsOfAFileThatIsBehind() {
+    importSoa(DEFAULT, 500);
+    offer(1, soa(1, 45));
+    assertThat(live()).isEqualTo(soa(501, 45));
+  }
+
+  @Test
+  void theDefaultSoaStaysBeforeFormatTen() {
+    importSoa(DEFAULT, 500);
+    store.format(9);
+    offer(1, soa(1, 45));
+    store.format(10);
+    offer(2, soa(1, 45));
+    assertThat(live()).isEqualTo(new FileSoa(DEFAULT, Serial.of(500)));
+  }
+
+  @Test
+  void theDefaultSoaStaysInAZoneThatAnEarlierReleaseHasPlanned() {
+    importSoa(DEFAULT, 500);
+    store.apply(new Command.OfferVersions(of("web", 1, Optional.empty(), List.of(ZONE))));
+    offer(1, soa(1, 45));
+    assertThat(live()).isEqualTo(new FileSoa(DEFAULT, Serial.of(500)));
+  }
+
+  @Test
+  void oneChosenTimerOrAChosenMailboxIsNoDefault() {
+    DomainName mailbox = DEFAULT.mailbox();
+    assertThat(
+            List.of(
+                new Soa(60, WWW, SHOP, 3_600, 600, 604_800, 60),
+                new Soa(60, WWW, mailbox, 1, 600, 604_800, 60),
+                new Soa(60, WWW, mailbox, 3_600, 1, 604_800, 60),
+                new Soa(60, WWW, mailbox, 3_600, 600, 1, 60),
+                new Soa(60, WWW, mailbox, 3_600, 600, 604_800, 1)))
+        .noneMatch(it -> it.isDefaultOf(ZONE));
+    assertThat(Soa.defaultMailbox(".")).isEqualTo("hostmaster.");
+  }
+
+  private void importSoa(Soa fields, long serial) {
+    long plan = store.plan("www.example.", only(a(1)));
+    store.apply(new Command.ImportZone(ZONE, fields, Serial.of(serial), plan, List.of()));
   }
 
   @Test

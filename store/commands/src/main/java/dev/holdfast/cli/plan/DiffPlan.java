@@ -161,7 +161,9 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
         names.isEmpty()
             ? ofNames.with(
                 new ZoneSoas(files, client)
-                    .diff(found.membership().map(Membership::source).orElse("")))
+                    .diff(
+                        found.membership().map(Membership::source).orElse(""),
+                        found.membership().isPresent() || sourceName.isPresent()))
             : ofNames;
     review.unjudged().ifPresent(why -> console.note("The store cannot judge the files: " + why));
     CatchAllWarnings.of(review.diff().getEndpointsList()).ifPresent(console::note);

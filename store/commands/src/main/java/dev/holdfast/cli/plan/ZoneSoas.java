@@ -6,6 +6,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
@@ -19,6 +20,7 @@ import dev.holdfast.v1.ListHeadsResponse;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SoaDiff;
 import dev.holdfast.v1.SourceHead;
+import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.TtlRange;
 import dev.holdfast.v1.Zone;
 import dev.holdfast.zone.Serial;
@@ -60,14 +62,22 @@ final class ZoneSoas {
   }
 
   /// What the files would do as the next version of `source`, which is empty for a new one.
-  List<SoaDiff> diff(String source) {
+  ///
+  /// @param hasSource false if the files would be submitted without any source
+  List<SoaDiff> diff(String source, boolean hasSource) {
     Map<DomainName, SourceHead> heads = heads(source);
+    boolean replacesDefaults =
+        hasSource
+            && !before.isEmpty()
+            && Feature.DEFAULT_SOAS.isIn(
+                client.cluster().status(StatusRequest.getDefaultInstance()).getFormatVersion());
     List<SoaDiff> diffs = new ArrayList<>();
     before.forEach((name, zone) -> {
       FileSoa file = files.soas().get(name);
       FileSoa live = soa(zone);
       Optional<FileSoa> last = Optional.ofNullable(heads.get(name)).flatMap(it -> taken(it, file));
-      FileSoa planned = file.appliedTo(live, last);
+      FileSoa planned =
+          file.appliedTo(live, last, replacesDefaults && live.fields().isDefaultOf(name));
       String remark = "";
       if (!planned.fields().equals(file.fields())) {
         remark =
@@ -168,7 +178,7 @@ final class ZoneSoas {
       if (file.equals(live)) {
         return;
       }
-      if (!file.appliedTo(live, Optional.empty()).equals(file)) {
+      if (!file.appliedTo(live, Optional.empty(), false).equals(file)) {
         if (!file.fields().equals(live.fields())) {
           notes.accept(notTaken(name, behind(name, soa(current(was)), file)));
         }

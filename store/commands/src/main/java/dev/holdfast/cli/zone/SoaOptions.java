@@ -1,9 +1,13 @@
 package dev.holdfast.cli.zone;
 
+import static dev.holdfast.zone.Soa.DEFAULT_EXPIRE_SECONDS;
+import static dev.holdfast.zone.Soa.DEFAULT_MINIMUM_SECONDS;
+import static dev.holdfast.zone.Soa.DEFAULT_REFRESH_SECONDS;
+import static dev.holdfast.zone.Soa.DEFAULT_RETRY_SECONDS;
+
 import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.dns.text.ValueReview;
-import dev.holdfast.mapping.NewZone;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;
@@ -27,7 +31,7 @@ final class SoaOptions {
       paramLabel = "SECONDS",
       description =
           "How often secondaries check the zone for changes. A new zone has "
-              + NewZone.REFRESH_SECONDS
+              + DEFAULT_REFRESH_SECONDS
               + ".")
   private Optional<Integer> refresh = Optional.empty();
 
@@ -37,7 +41,7 @@ final class SoaOptions {
       paramLabel = "SECONDS",
       description =
           "How long secondaries wait after a failed check before they try again. A new zone has "
-              + NewZone.RETRY_SECONDS
+              + DEFAULT_RETRY_SECONDS
               + ".")
   private Optional<Integer> retry = Optional.empty();
 
@@ -47,7 +51,7 @@ final class SoaOptions {
       paramLabel = "SECONDS",
       description =
           "How long secondaries keep answering while they cannot reach the primary. A new zone has "
-              + NewZone.EXPIRE_SECONDS
+              + DEFAULT_EXPIRE_SECONDS
               + ".")
   private Optional<Integer> expire = Optional.empty();
 
@@ -58,7 +62,7 @@ final class SoaOptions {
       description =
           "How long resolvers may cache that a name does not exist (the negative TTL). A new zone"
               + " has "
-              + NewZone.MINIMUM_SECONDS
+              + DEFAULT_MINIMUM_SECONDS
               + ".")
   private Optional<Integer> minimum = Optional.empty();
 

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.sources;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
@@ -188,7 +189,10 @@ public final class SoaUpdates {
     SoaProgress progress = head.soa().orElseThrow();
     Zone zone = state.zones().find(stored.zone()).orElseThrow();
     Serial published = before.zones().find(stored.zone()).orElse(zone).serial();
-    FileSoa wanted = file.appliedTo(new FileSoa(zone.soa(), published), progress.taken());
+    boolean replacesDefault =
+        state.has(Feature.DEFAULT_SOAS) && zone.soa().isDefaultOf(zone.name());
+    FileSoa wanted =
+        file.appliedTo(new FileSoa(zone.soa(), published), progress.taken(), replacesDefault);
     Zone next = zone;
     if (!wanted.fields().equals(zone.soa())) {
       next = next.withSoa(wanted.fields()).with(zone.serial().orAfter(published));
