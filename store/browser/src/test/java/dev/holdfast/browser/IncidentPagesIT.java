@@ -322,7 +322,7 @@ class IncidentPagesIT {
     for (String view : List.of("plan/" + unrecorded, "audit?name=" + WWW, "endpoint/" + WWW)) {
       open(view);
       assertThat(page.locator(".gap").first())
-          .containsText(Pattern.compile("The journal .* entries \\d+ to \\d+.* UTC"));
+          .containsText(Pattern.compile("The audit log .* entries \\d+ to \\d+.* UTC"));
       assertThat(page.locator("main")).not().containsText("has changed no name");
     }
     assertThat(rows("Edits").last())

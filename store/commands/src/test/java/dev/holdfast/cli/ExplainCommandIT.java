@@ -65,7 +65,7 @@ class ExplainCommandIT {
             "a.test ANY",
             "TYPE",
             "a.test SOA --at 1h",
-            "the journal has no SOA",
+            "the audit log has no SOA",
             "a.test --client 300.1.1.1",
             "--client",
             "a.test --at yesterday",

@@ -144,7 +144,7 @@ class JournalCommandsIT {
         .atMost(TestTimeouts.WAIT)
         .untilAsserted(() ->
             assertThat(Cli.at(cluster.grpcAddresses(), "status").out())
-                .contains("the journal cannot be written"));
+                .contains("the audit log cannot be written"));
     assertThat(cluster.leader().currentMetrics()).contains("\nholdfast_journal_failing 1.0\n");
     start(cluster);
   }
@@ -194,14 +194,15 @@ class JournalCommandsIT {
         Cli early = run("cluster", "remove", "n2", "--wait", "1s");
         assertThat(early.exitCode()).isOne();
         assertThat(early.err())
-            .containsSubsequence("Only the journal of n2 has", "was not removed", "--skip-journal");
+            .containsSubsequence(
+                "Only the audit log of n2 has", "was not removed", "--skip-journal");
 
         Files.delete(obstacle);
         Files.deleteIfExists(obstacle.getParent());
         assertThat(run("cluster", "remove", "n2").succeeded().err()).doesNotContain("loses");
         assertThat(done("audit", WWW)).contains("+ 5 A 192.0.2.66").doesNotContain("Gap");
         assertThat(run("cluster", "remove", "n3").succeeded().err())
-            .containsSubsequence("Only the journal of n3 has", "(1 to ", "the cluster loses");
+            .containsSubsequence("Only the audit log of n3 has", "(1 to ", "the cluster loses");
       }
     }
   }

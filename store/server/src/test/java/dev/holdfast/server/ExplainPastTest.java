@@ -182,7 +182,7 @@ class ExplainPastTest {
 
     assertThat(unknown.getUncertain()).isTrue();
     assertThat(unknown.toString())
-        .contains("The journal does not show")
+        .contains("The audit log does not show")
         .doesNotContain("192.0.2.", "NOERROR");
     assertThat(ExplainTest.answer(earlier).values()).containsExactly("192.0.2.1");
     assertThat(earlier.getUncertain()).isFalse();
@@ -190,7 +190,7 @@ class ExplainPastTest {
     assertThat(List.of(unknown, earlier, unchanged))
         .allSatisfy(it ->
             assertThat(it.getWarningsList())
-                .anyMatch(text -> text.startsWith("The journal lacks")));
+                .anyMatch(text -> text.startsWith("The audit log lacks")));
   }
 
   /// Changes the state as the installation of a snapshot does.

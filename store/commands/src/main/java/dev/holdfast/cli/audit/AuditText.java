@@ -129,7 +129,7 @@ public final class AuditText {
             + (gap.hasUntil() ? " up to " + Times.print(gap.getUntil()) : "");
     String cause =
         switch (gap.getCause()) {
-          case CAUSE_NOT_KEPT, CAUSE_UNSPECIFIED, UNRECOGNIZED -> "no journal keeps them";
+          case CAUSE_NOT_KEPT, CAUSE_UNSPECIFIED, UNRECOGNIZED -> "no node keeps them";
           case CAUSE_SNAPSHOT -> "the node caught up from a snapshot";
           case CAUSE_OVERLOAD -> "changes came faster than the node could write them";
           case CAUSE_NOT_WRITTEN -> "the node could not write them";

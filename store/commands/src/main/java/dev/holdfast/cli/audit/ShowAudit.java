@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Shows the audit log: changes and refusals, who made them, and the records before and"
           + " after.",
-      "The entries come from the journal, which keeps 90 days or 1 GiB by default. Missing entries are reported as a gap."
+      "The entries come from the audit log, which keeps 90 days or 1 GiB by default. Missing entries are reported as a gap."
           + " To collect all entries, use --follow --output json, which prints one object per line."
           + " After an interruption, continue with the last sequence number that you received, as in --since 1042."
     },
@@ -192,7 +192,7 @@ public final class ShowAudit extends ClusterCommand {
   private void print(AuditEntry entry, Console console) {
     if (entry.getChangesUnknown() && !hasNotedUnknownChanges) {
       console.note(
-          "No journal has the entries from %d on, so they lack the records before and after."
+          "No node has the entries from %d on in its files, so they lack the records before and after."
               .formatted(entry.getSequence()));
     }
     hasNotedUnknownChanges = entry.getChangesUnknown();

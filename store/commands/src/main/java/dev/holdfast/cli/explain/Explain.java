@@ -58,7 +58,7 @@ public final class Explain extends ClusterCommand {
       paramLabel = "TIME",
       converter = PastTimes.class,
       description =
-          "Explain the answer of this time from the journal: an age such as 1h30m, or a time such as 2026-01-31T12:00:00Z. The exit code is 1 if a gap in the journal makes the answer uncertain.")
+          "Explain the answer of this time from the audit log: an age such as 1h30m, or a time such as 2026-01-31T12:00:00Z. The exit code is 1 if a gap in the audit log makes the answer uncertain.")
   private Optional<Timestamp> at = Optional.empty();
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();

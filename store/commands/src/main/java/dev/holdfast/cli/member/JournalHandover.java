@@ -38,7 +38,8 @@ final class JournalHandover {
 
   @Option(
       names = "--skip-journal",
-      description = "Do not wait for the copy of the journal, and only say which entries are lost.")
+      description =
+          "Do not wait for the copy of the audit log, and only say which entries are lost.")
   private boolean skips;
 
   /// The sequences from `first` to `last`, with both.
@@ -86,7 +87,7 @@ final class JournalHandover {
       if (unique.isEmpty()) {
         return;
       }
-      String only = "Only the journal of %s has %s".formatted(id, text(unique));
+      String only = "Only the audit log of %s has %s".formatted(id, text(unique));
       // A member notices a new gap a moment after it has applied a snapshot, so it is asked twice.
       if (skips || (copying.isEmpty() && wasIdle)) {
         console.note(
@@ -95,7 +96,7 @@ final class JournalHandover {
                 .formatted(
                     only,
                     copying.isEmpty()
-                        ? "No other member copies them: its journal is off or too small, or it runs an earlier release. "
+                        ? "No other member copies them: its audit log is off or too small, or it runs an earlier release. "
                         : "",
                     id));
         return;
@@ -129,8 +130,8 @@ final class JournalHandover {
         .map(StatusResponse::getJournalCopy)
         .map(copy ->
             copy.getProblem().isEmpty()
-                ? id + " is copying the journal"
-                : "%s cannot copy the journal, because %s".formatted(id, copy.getProblem()));
+                ? id + " is copying the audit log"
+                : "%s cannot copy the audit log, because %s".formatted(id, copy.getProblem()));
   }
 
   /// Nobody knows what the member has, so all that the others lack may be lost.
@@ -148,7 +149,7 @@ final class JournalHandover {
     }
     if (isCopying && !lacking.isEmpty() && lacking.getLast().last() != Long.MAX_VALUE) {
       console.note(
-          ("The journal of %s cannot be read, and no other member has %s. If its disk is intact,"
+          ("The audit log of %s cannot be read, and no other member has %s. If its disk is intact,"
                   + " save the directory 'journal' in its data directory.")
               .formatted(id, text(lacking)));
     }

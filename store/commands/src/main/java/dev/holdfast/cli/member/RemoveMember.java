@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "Removes a member from the cluster permanently.",
       "Its id cannot be used again. The node does not have to be running. If it is the"
           + " leader, it first transfers the leadership to another voter.",
-      "While only this member has some entries of the journal, the command waits until another"
+      "While only this member has some entries of the audit log, the command waits until another"
           + " member has copied them. If none can, it says which entries are lost."
     },
     footer = {"  holdfast cluster remove n3 --reason 'its disk is gone'"})
@@ -33,7 +33,7 @@ final class RemoveMember extends MemberCommand {
       names = "--wait",
       converter = Durations.class,
       paramLabel = "TIME",
-      description = "How long to wait for the other members to copy the journal. Default: 10m.")
+      description = "How long to wait for the other members to copy the audit log. Default: 10m.")
   private Duration timeout = Duration.ofMinutes(10);
 
   @Mixin private JournalHandover journal = new JournalHandover();

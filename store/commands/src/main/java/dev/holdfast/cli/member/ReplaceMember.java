@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
           + " adds that node, makes it a voter when it has caught up, and then removes the old"
           + " member permanently. If the old member does not answer, the command removes it before"
           + " the new node becomes a voter.",
-      "While only the old member has some entries of the journal, the command waits until another"
+      "While only the old member has some entries of the audit log, the command waits until another"
           + " member has copied them. If none can, it says which entries are lost.",
       "If the command is interrupted, run it again. It continues where it stopped."
     },
@@ -55,7 +55,7 @@ final class ReplaceMember extends MemberCommand {
       converter = Durations.class,
       paramLabel = "TIME",
       description =
-          "How long to wait for the new member to catch up and to copy the journal. Default: 10m.")
+          "How long to wait for the new member to catch up and to copy the audit log. Default: 10m.")
   private Duration timeout = Duration.ofMinutes(10);
 
   @Mixin private JournalHandover journal = new JournalHandover();

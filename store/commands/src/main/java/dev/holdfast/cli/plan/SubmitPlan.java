@@ -62,7 +62,7 @@ import picocli.CommandLine.Parameters;
       "You can also name the configuration file of an octoDNS repository. The plan then has the zones that this file lists, read as octoDNS reads them.",
       "The plan replaces the records of the names that it contains, and leaves all other names as"
           + " they are.",
-      "With --source, the command follows the rules of planners, so that a late or repeated job cannot bring old files back. It refuses files that are not newer than the source's last version, plans only the differences, leaves manual changes in force, and lets the store retire the names that have left the files."
+      "With --source, the command follows the rules of planners, so that a late or repeated job cannot publish old files again. It refuses files that are not newer than the source's last version, plans only the differences, leaves manual changes in force, and lets the store retire the names that have left the files."
     },
     footer = {
       "  holdfast plan submit eu.example.yaml",

@@ -153,7 +153,7 @@ final class HistoryTable {
     }
     if (rows.stream().anyMatch(this::isBeyondRollBack)) {
       lines.add(
-          "A generation in brackets is only in the journal, so a rollback cannot restore it.");
+          "A generation in brackets is only in the audit log, so a rollback cannot restore it.");
     }
     return lines;
   }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     name = "history",
     description = {
       "Shows the live and earlier records of a name, newest first, with author, time and reason.",
-      "The generation is that of the plan or other edit that brought the records. 'holdfast plan"
+      "The generation is that of the plan or other edit that published the records. 'holdfast plan"
           + " rollback --plan GEN' undoes that plan, and 'holdfast plan rollback NAME --to GEN'"
           + " restores the records. A failover also gets a new generation, which 'holdfast"
           + " records get' shows. It is not an edit and cannot be rolled back, so this table"
@@ -145,7 +145,7 @@ final class ShowHistory extends ClusterCommand {
         throw broken;
       }
       console.note(
-          "The node runs an earlier release without a journal, so versions may be missing.");
+          "The node runs an earlier release without an audit log on disk, so versions may be missing.");
     }
     return whole.build();
   }

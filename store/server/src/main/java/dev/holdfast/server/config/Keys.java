@@ -202,7 +202,7 @@ final class Keys {
           "dns.start_wait",
           ValueTypes.duration("0s", "60s"),
           "5s",
-          "How long a starting node waits for a leader to bring it up to date. It answers"
+          "How long a starting node waits for a leader to update it. It answers"
               + " SERVFAIL meanwhile, and afterwards from the data on its disk. Each message"
               + " from a leader starts the wait anew. Once the node answers, only `dns.max_age`"
               + " can stop it. A node without data keeps waiting.");
@@ -420,7 +420,7 @@ final class Keys {
           "journal.max_size",
           ValueTypes.orNone("off", ValueTypes.octets("1MiB", "16GiB")),
           "1GiB",
-          "The maximum size of the journal's files. Above it, the node deletes the oldest ones. With `off`, the node writes no journal.");
+          "The maximum size of the audit log's files. Above it, the node deletes the oldest ones. With `off`, the node writes no audit log to disk.");
 
   static final Key<Boolean> TRAFFIC_LISTS =
       key(

@@ -70,19 +70,19 @@ enum Note {
   GIVEN_BACK(
       EffectKind.EFFECT_KIND_FOLLOWS_FILES,
       Level.PLAIN,
-      "The plan files decide again at %s. The records stay until a planner or 'holdfast plan submit' brings the next plan."),
+      "The plan files decide again at %s. The records stay until a planner or 'holdfast plan submit' publishes the next plan."),
   NOT_IN_ABORT(
       EffectKind.EFFECT_KIND_REJECTED,
       Level.PLAIN,
-      "An abort of the rollout no longer brings the plan's values back to %s."),
+      "An abort of the rollout no longer restores the plan's values at %s."),
   REJECTED(
       EffectKind.EFFECT_KIND_REJECTED,
       Level.PLAIN,
-      "The undone values are rejected at %s. No plan brings them until the files change them, or until 'holdfast records give-back'."),
+      "The undone values are rejected at %s. No plan publishes them until the files change them, or until 'holdfast records give-back'."),
   REJECTION_ENDS(
       EffectKind.EFFECT_KIND_REJECTION_ENDS,
       Level.PLAIN,
-      "The rejection ends at %s, so a plan may bring those values again."),
+      "The rejection ends at %s, so a plan may publish those values again."),
   STILL_REJECTED(
       EffectKind.EFFECT_KIND_STILL_REJECTED,
       Level.PLAIN,

@@ -105,7 +105,7 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
     if (query.type().filter(it -> it.equals(RecordType.SOA) || Signing.isOfKeys(it)).isPresent()) {
       throw Field.of("type")
           .invalid(
-              "the journal has no SOA and none of the keys that the nodes make; leave out the time");
+              "the audit log has no SOA and none of the keys that the nodes make; leave out the time");
     }
     return time;
   }
@@ -116,7 +116,7 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
     return (state, request) -> {
       if (!limit.left().isPositive()) {
         throw new Failure.TooLate(
-                "The search of the journal has not ended in time; allow more time, or read the name's history")
+                "The search of the audit log has not ended in time; allow more time, or read the name's history")
             .toException();
       }
       return journal.page(state, request);

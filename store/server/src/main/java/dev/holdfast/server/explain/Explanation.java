@@ -73,7 +73,7 @@ public final class Explanation {
     List<String> warnings = warnings(records.gaps());
     if (route.hops().stream().anyMatch(it -> query.isHiddenFromClient(it.apex()))) {
       warnings.add(
-          "The journal does not show which zones were private. This is the answer of a zone that is hidden from this client at present.");
+          "The audit log does not show which zones were private. This is the answer of a zone that is hidden from this client at present.");
     }
     Set<DomainName> guessed = records.guessed();
     boolean isUnknown =
@@ -84,7 +84,7 @@ public final class Explanation {
       return response(route)
           .setUncertain(true)
           .setSummary(
-              "The journal does not show what %s answered at %s."
+              "The audit log does not show what %s answered at %s."
                   .formatted(question(route), Phrases.time(time)))
           .addAllWarnings(warnings)
           .addNextSteps(

@@ -336,7 +336,7 @@ public final class Journal implements AutoCloseable {
     Path aside = options.directory().resolveSibling("journal-until-" + recovered.millis());
     Files.move(options.directory(), aside);
     LOG.warn(
-        "The journal belongs to an earlier store, and was moved to {}. Delete it when you no longer need it",
+        "The audit log belongs to an earlier store, and was moved to {}. Delete it when you no longer need it",
         aside);
     open();
   }
@@ -355,7 +355,7 @@ public final class Journal implements AutoCloseable {
     if (cause == JournalGap.Cause.CAUSE_OVERLOAD) {
       if (!wasOverloadedWithin(LOSS_REPORTED_FOR)) {
         LOG.warn(
-            "The journal leaves out entries after {}, because changes come faster than it can write them",
+            "The audit log leaves out entries after {}, because changes come faster than it can write them",
             open.last().sequence());
       }
       overloadedNanos = OptionalLong.of(options.nanos().getAsLong());
@@ -376,7 +376,7 @@ public final class Journal implements AutoCloseable {
     bytes = open.totalBytes();
     if (!hasSpace) {
       fail(
-          "the journal has deleted its files, because the store needs the free disk space; free some space in "
+          "the audit log has deleted its files, because the store needs the free disk space; free some space in "
               + options.directory().getParent(),
           Optional.empty());
       return;
@@ -387,7 +387,7 @@ public final class Journal implements AutoCloseable {
     open.flush();
     bytes = open.totalBytes();
     if (failure.isPresent()) {
-      LOG.info("The journal is written again, after entry {}", taken.sequence());
+      LOG.info("The audit log is written again, after entry {}", taken.sequence());
       failure = Optional.empty();
     }
   }
@@ -402,7 +402,7 @@ public final class Journal implements AutoCloseable {
       work.run();
     } catch (IOException | RuntimeException | OutOfMemoryError failed) {
       fail(
-          "the journal cannot be written (%s); check the disk and the directory %s"
+          "the audit log cannot be written (%s); check the disk and the directory %s"
               .formatted(failed, options.directory()),
           Optional.of(failed));
     }
@@ -462,7 +462,7 @@ public final class Journal implements AutoCloseable {
     return failure.or(() ->
         wasOverloadedWithin(LOSS_REPORTED_FOR)
             ? Optional.of(
-                "the journal has left out entries, because changes came faster than it could write them; give the node more CPUs or heap")
+                "the audit log has left out entries, because changes came faster than it could write them; give the node more CPUs or heap")
             : Optional.empty());
   }
 
@@ -488,7 +488,7 @@ public final class Journal implements AutoCloseable {
     LockSupport.unpark(thread);
     try {
       if (thread.isAlive() && !thread.join(MAX_WAIT)) {
-        LOG.warn("The journal has not written its last entries in time; check the disk");
+        LOG.warn("The audit log has not written its last entries in time; check the disk");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

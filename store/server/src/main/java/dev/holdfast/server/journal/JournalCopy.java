@@ -110,7 +110,7 @@ public final class JournalCopy implements AutoCloseable {
         Thread.sleep(problem.isEmpty() ? POLL_INTERVAL : RETRY_INTERVAL);
       }
     } catch (InterruptedException _) {
-      LOG.debug("The copy of the journal stops, because the node is closed");
+      LOG.debug("The copy of the audit log stops, because the node is closed");
     }
   }
 
@@ -125,14 +125,14 @@ public final class JournalCopy implements AutoCloseable {
           return;
         }
         if (problem.isEmpty()) {
-          LOG.info("The journal lacks {}, and asks the other members", missingText());
+          LOG.info("The audit log lacks {}, and asks the other members", missingText());
         }
         Optional<String> failure = new Attempt().copy(gaps, others.get());
         if (!findGaps().isEmpty()) {
           report(failure.orElse(""));
           return;
         }
-        LOG.info("The journal has copied all that the other members have and its limits allow");
+        LOG.info("The audit log has copied all that the other members have and its limits allow");
       }
       problem = "";
       completedVersion = version;
@@ -165,7 +165,7 @@ public final class JournalCopy implements AutoCloseable {
 
   private void report(String failure) {
     if (problem.isEmpty() && !failure.isEmpty() && !isClosed) {
-      LOG.warn("The journal cannot copy {}, and keeps trying: {}", missingText(), failure);
+      LOG.warn("The audit log cannot copy {}, and keeps trying: {}", missingText(), failure);
     }
     problem = failure;
   }
@@ -338,7 +338,7 @@ public final class JournalCopy implements AutoCloseable {
     thread.interrupt();
     try {
       if (thread.isAlive() && !thread.join(CLOSE_TIMEOUT)) {
-        LOG.warn("The copy of the journal has not stopped in time; check the disk");
+        LOG.warn("The copy of the audit log has not stopped in time; check the disk");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

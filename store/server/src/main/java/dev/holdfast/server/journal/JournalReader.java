@@ -176,7 +176,7 @@ public final class JournalReader implements JournalPages {
                     .setLimit(page.remaining())
                     .build()));
       } catch (StatusRuntimeException failed) {
-        LOG.debug("A member cannot fill a gap of the journal: {}", failed.getStatus());
+        LOG.debug("A member cannot fill a gap of the audit log: {}", failed.getStatus());
         silent.add(member);
         return Optional.empty();
       }

@@ -13,26 +13,26 @@ public final class JournalMeter {
 
   public static void bind(Journal journal, JournalCopy copy, MeterRegistry registry) {
     Gauge.builder("holdfast.journal.bytes", journal::bytes)
-        .description("Size of the journal's files")
+        .description("Size of the audit log's files")
         .register(registry);
     Gauge.builder("holdfast.journal.failing", () -> journal.warning().isPresent() ? 1 : 0)
         .description(
-            "1 while the journal cannot be written, and for 10 minutes after it has left out entries under overload")
+            "1 while the audit log cannot be written, and for 10 minutes after it has left out entries under overload")
         .register(registry);
     Gauge.builder(
             "holdfast.journal.copy.pending",
             () -> copy.status().map(JournalCopyStatus::getMissingEntries).orElse(0L))
-        .description("Entries that the journal lacks and still has to ask the other members for")
+        .description("Entries that the audit log lacks and still has to ask the other members for")
         .register(registry);
     Gauge.builder(
             "holdfast.journal.copy.failing",
             () -> copy.status().filter(it -> !it.getProblem().isEmpty()).isPresent() ? 1 : 0)
         .description(
-            "1 while the journal cannot copy the entries that it lacks from the other members")
+            "1 while the audit log cannot copy the entries that it lacks from the other members")
         .register(registry);
     FunctionCounter.builder("holdfast.journal.losses", journal, Journal::losses)
         .description(
-            "Times that the journal began to lose entries because of the disk or of overload")
+            "Times that the audit log began to lose entries because of the disk or of overload")
         .register(registry);
   }
 }

@@ -103,7 +103,7 @@ record Participants(Viewer viewer, Concerns concerns) {
   }
 
   private void addJournalCopy(String id, JournalCopyStatus copy) {
-    String entries = Plural.format("%d {entry|entries} of the journal", copy.getMissingEntries());
+    String entries = Plural.format("%d {entry|entries} of the audit log", copy.getMissingEntries());
     if (!copy.getProblem().isEmpty()) {
       addNode(
           SEVERITY_WARNING,
@@ -147,7 +147,7 @@ record Participants(Viewer viewer, Concerns concerns) {
     if (!status.getJournalWarning().isEmpty()) {
       addNode(
           SEVERITY_WARNING,
-          "The journal of %s has a problem".formatted(id),
+          "The audit log of %s has a problem".formatted(id),
           status.getJournalWarning(),
           "Check the node's disk and its log.");
     }

@@ -382,7 +382,7 @@ public final class ReasonText {
             Advice.of(END_ROLLBACK + ".").with("NAME", first).text())
         : new Heading(
             "A rollback has rejected values of plan %d at %s".formatted(plan, names),
-            "No plan brings these values. "
+            "No plan publishes these values. "
                 + Advice.of(nextStep(DriftCause.DRIFT_CAUSE_ROLLED_BACK))
                     .with("PLAN", plan)
                     .text());

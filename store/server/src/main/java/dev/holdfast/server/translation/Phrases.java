@@ -71,7 +71,7 @@ public final class Phrases {
   }
 
   public static String gap(JournalGap gap) {
-    return "The journal lacks the changes%s until %s%s"
+    return "The audit log lacks the changes%s until %s%s"
         .formatted(
             gap.hasSince() ? " from " + time(gap.getSince()) : "",
             gap.hasUntil() ? time(gap.getUntil()) : "the present",

@@ -15,7 +15,7 @@ const GAP_CAUSES = {
   CAUSE_SNAPSHOT: 'the node caught up from a snapshot',
   CAUSE_OVERLOAD: 'changes came faster than the node could write them',
   CAUSE_NOT_WRITTEN: 'the node has not written them, for example on a full disk',
-  CAUSE_DAMAGED: 'a file of the journal is damaged or was deleted',
+  CAUSE_DAMAGED: 'a file of the audit log is damaged or was deleted',
   CAUSE_RESTORED: 'the cluster was restored from a backup in that time',
 };
 
@@ -90,8 +90,8 @@ function gapRow({ firstSequence, lastSequence, since, until, cause }) {
   return div(
     { class: 'gap' },
     cause === 'CAUSE_NOT_KEPT'
-      ? `The journal does not keep ${span}. They are too old, or the journal was switched off.`
-      : `The journal lacks ${span}, because ${GAP_CAUSES[cause] || 'of an unknown cause'}. Any name may have changed in this gap.`,
+      ? `The audit log does not keep ${span}. They are too old, or the audit log was switched off.`
+      : `The audit log lacks ${span}, because ${GAP_CAUSES[cause] || 'of an unknown cause'}. Any name may have changed in this gap.`,
   );
 }
 
@@ -107,7 +107,7 @@ export const journalTable = (journal, error, caption, columns, rows, empty) =>
     showOlder &&
       p(
         { class: 'quiet cut', role: 'status' },
-        isSearching ? 'Searching older entries' : ['The journal has older entries. ', button({ onClick: showOlder }, 'Show older entries')],
+        isSearching ? 'Searching older entries' : ['The audit log has older entries. ', button({ onClick: showOlder }, 'Show older entries')],
       ),
   ]);
 
@@ -147,6 +147,6 @@ export const changedNames = ({ names }) => [
 export function otherChanges({ changesUnknown, unchanged, changedNameCount = 0, soaChanges = [] }, shown) {
   const others = changedNameCount + soaChanges.length - shown.reduce((sum, { names }) => sum + names.length, 0);
   return changesUnknown && !unchanged
-    ? div({ class: 'gap' }, 'No journal has the changes of this entry.')
+    ? div({ class: 'gap' }, 'No node has the changes of this entry.')
     : others > 0 && div({ class: 'quiet' }, `Other names that changed in this step: ${others}. The page of each name shows its change.`);
 }

@@ -214,7 +214,7 @@ function viewOne(data, user) {
   return div(
     {},
     h1({}, `Plan ${generation}`),
-    loaded(read, error, () => !plan && p({}, 'The store does not have this plan. It forgets old plans, whose changes stay in the journal.')),
+    loaded(read, error, () => !plan && p({}, 'The store does not have this plan. It forgets old plans, whose changes stay in the audit log.')),
     plan &&
       p(
         {},

@@ -324,7 +324,7 @@ class JournalTest {
     assertThat(read(fromLost)).containsExactly("3-1001 CAUSE_RESTORED", "1003", "1004");
     assertThat(page(fromLost).getGaps(0).getUntil())
         .isEqualTo(TimeMessages.message(first.plusMillis(1)));
-    assertThat(explain("a", lost).getSummary()).startsWith("The journal does not show");
+    assertThat(explain("a", lost).getSummary()).startsWith("The audit log does not show");
     assertThat(explain("a", lost).getWarnings(0)).contains("restored from a backup");
     assertThat(explain("a", backup.minusMillis(1)).getUncertain()).isTrue();
     assertThat(explain("a", first.plusSeconds(1)).getSummary())
