@@ -8,6 +8,7 @@ import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.trace.TraceOptions;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.server.parts.CurrentMembers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,18 +1,9 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.dns.signer.ClusterSecret;
-import dev.holdfast.dns.subnet.GeoIpTable;
-import dev.holdfast.dns.traffic.TrafficLists;
-import dev.holdfast.dns.transfer.Secondary;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.replica.membership.Configuration;
-import dev.holdfast.server.backend.BackendHistory;
 import dev.holdfast.server.backend.BackendService;
 import dev.holdfast.server.call.Lanes;
-import dev.holdfast.server.call.MemberReports;
-import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.change.OutcomeService;
@@ -22,8 +13,6 @@ import dev.holdfast.server.cluster.BackupService;
 import dev.holdfast.server.cluster.ClusterService;
 import dev.holdfast.server.cluster.MembershipService;
 import dev.holdfast.server.cluster.TrafficService;
-import dev.holdfast.server.config.DnsClients;
-import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.control.AccessService;
 import dev.holdfast.server.control.ActionPreviews;
 import dev.holdfast.server.control.DrainService;
@@ -31,37 +20,30 @@ import dev.holdfast.server.control.FreezeService;
 import dev.holdfast.server.control.GuardService;
 import dev.holdfast.server.control.OverrideService;
 import dev.holdfast.server.control.RollOutService;
-import dev.holdfast.server.drift.DriftMonitor;
-import dev.holdfast.server.drift.WaitingNames;
-import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.explain.ExplainService;
 import dev.holdfast.server.journal.AuditService;
-import dev.holdfast.server.journal.Journal;
-import dev.holdfast.server.journal.JournalCopy;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.journal.JournalReader;
-import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.overview.OverviewService;
+import dev.holdfast.server.parts.ClusterParts;
+import dev.holdfast.server.parts.Controllers;
+import dev.holdfast.server.parts.DnsParts;
+import dev.holdfast.server.parts.NodeContext;
+import dev.holdfast.server.parts.NodeParts;
+import dev.holdfast.server.parts.StoreParts;
 import dev.holdfast.server.plan.CleanUpService;
 import dev.holdfast.server.plan.PlanService;
 import dev.holdfast.server.plan.TargetService;
 import dev.holdfast.server.planner.PlannerService;
 import dev.holdfast.server.planner.RetirementService;
 import dev.holdfast.server.planner.SourceService;
-import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.read.WatchStarter;
 import dev.holdfast.server.refresh.ConditionService;
-import dev.holdfast.server.refresh.Refresher;
-import dev.holdfast.server.reload.RunningConfig;
 import dev.holdfast.server.signing.ExternalParents;
 import dev.holdfast.server.signing.KeyEncryption;
 import dev.holdfast.server.signing.SigningService;
-import dev.holdfast.server.update.UpdateReports;
-import dev.holdfast.server.watch.AuditSignal;
-import dev.holdfast.server.watch.RecentChanges;
-import dev.holdfast.server.watch.WatchRegistry;
 import dev.holdfast.server.zone.RecordSetService;
 import dev.holdfast.server.zone.ZoneService;
 import dev.holdfast.v1.ClusterServiceGrpc;
@@ -76,19 +58,18 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All services of a node.
 public final class Services {
+
+  /// Half of the interval that the API promises, so that a bookmark is never late.
+  private static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(5);
 
   private final List<BindableService> all;
   private final Reads reads;
@@ -98,60 +79,13 @@ public final class Services {
     this.reads = reads;
   }
 
-  /// The parts of the node that the services use.
-  ///
-  /// @param resolver finds the servers of parent zones
-  /// @param cluster the cluster's name
-  /// @param members returns the current members
-  /// @param version the version of this software
-  /// @param commit the commit of its sources
-  /// @param bookmarkInterval how long a watch may be silent
-  /// @param refusedRules receives the rule of every refusal
-  /// @param targetDelays receives how long an external provider took to answer with a change
-  /// @param dnsReplies of this node since its start, by response code
-  public record Dependencies(
-      Replica replica,
-      Peers peers,
-      RecentChanges changes,
-      WatchRegistry watches,
-      AuditSignal audit,
-      Journal journal,
-      JournalCopy journalCopy,
-      BackendHistory backends,
-      LostPlanners lostPlanners,
-      UpdateReports updates,
-      WaitingNames waiting,
-      DriftMonitor drift,
-      ExpiryMonitor expiries,
-      Refresher refresher,
-      Supplier<List<Secondary>> secondaries,
-      Supplier<List<Secondary>> exposedCopies,
-      Optional<HostPort> resolver,
-      String cluster,
-      Supplier<Configuration> members,
-      String version,
-      String commit,
-      Duration bookmarkInterval,
-      Consumer<String> refusedRules,
-      BiConsumer<String, Duration> targetDelays,
-      Supplier<Map<String, Long>> dnsReplies,
-      Supplier<Map<Optional<DomainName>, Map<String, Long>>> zoneReplies,
-      Optional<TrafficLists> traffic,
-      BooleanSupplier answersDns,
-      Optional<DomainName> catalog,
-      PrivateZoneMonitor privateZones,
-      RunningConfig config,
-      Supplier<ClusterSecret> secret,
-      Supplier<GeoIpTable> places,
-      Supplier<DnsClients> clients) {
-
-    /// Asks all members for their status.
-    public MemberReports askMembers() {
-      return MemberReports.ask(members.get().members().keySet(), peers);
-    }
-  }
-
-  public static Services on(Dependencies node) {
+  /// @param answersDns whether the node is ready to answer queries
+  public static Services on(NodeParts node, BooleanSupplier answersDns) {
+    NodeContext context = node.context();
+    StoreParts store = node.store();
+    Controllers controllers = node.controllers();
+    ClusterParts cluster = node.cluster();
+    DnsParts dns = node.dns();
     Replica replica = node.replica();
     ResponseHeaders headers = new ResponseHeaders(replica);
     Changes changes =
@@ -159,35 +93,44 @@ public final class Services {
             replica,
             headers,
             new Reviews(
-                new SecondaryLimits(node.secondaries()),
-                node.places(),
-                () -> node.clients().get().internalNetworks(),
-                () -> node.clients().get().privateZones()),
-            node.refusedRules());
-    Reads reads = new Reads(replica, node.peers(), node.changes());
+                new SecondaryLimits(dns.secondaries()::secondaries),
+                dns.geoIp(),
+                () -> context.dnsClients().internalNetworks(),
+                () -> context.dnsClients().privateZones()),
+            context.calls()::refused);
+    Reads reads = new Reads(replica, cluster.peers(), store.changes());
     WatchStarter watches =
-        new WatchStarter(replica, reads, node.changes(), node.watches(), node.bookmarkInterval());
+        new WatchStarter(replica, reads, store.changes(), store.watches(), BOOKMARK_INTERVAL);
     Collection<String> enactors = new ConcurrentLinkedQueue<>();
-    ClusterService cluster = new ClusterService(reads, statusParts(node), enactors);
-    KeyEncryption encryption = new KeyEncryption(node.secret(), node::askMembers);
+    ClusterService status = new ClusterService(reads, statusParts(node), enactors);
+    KeyEncryption encryption = new KeyEncryption(dns.keys()::secret, cluster::askMembers);
     JournalPages journal =
         new JournalReader(
-            node.journal(),
+            store.journal(),
             () ->
                 AuditService.otherMembers(
-                    replica.standing().node(), node.members().get(), node.peers()));
+                    replica.standing().node(), cluster.members().get(), cluster.peers()));
     return new Services(
         List.of(
-            new ZoneService(changes, reads, headers, node.secondaries(), node.exposedCopies()),
+            new ZoneService(
+                changes,
+                reads,
+                headers,
+                dns.secondaries()::secondaries,
+                dns.exposedCopies()::secondaries),
             new SigningService(
-                changes, reads, headers, encryption, new ExternalParents(node.resolver())),
-            new RecordSetService(changes, reads, headers, watches, node.places()),
-            new PlanService(changes, reads, headers, watches, enactors, node.waiting()),
+                changes,
+                reads,
+                headers,
+                encryption,
+                new ExternalParents(context.config().keys().resolver())),
+            new RecordSetService(changes, reads, headers, watches, dns.geoIp()),
+            new PlanService(changes, reads, headers, watches, enactors, controllers.waiting()),
             new OverviewService(
                 reads,
                 headers,
                 overviewParts(node),
-                cluster,
+                status,
                 new ActionPreviews(changes, reads, headers)),
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),
@@ -196,62 +139,71 @@ public final class Services {
                 changes,
                 reads,
                 headers,
-                node.replica(),
-                node.audit(),
-                node.waiting(),
-                node.privateZones()::views,
-                node.bookmarkInterval()),
-            new ConditionService(reads, headers, node.refresher()),
-            new TrafficService(node.traffic(), node.replica(), node.members(), node.peers()),
+                replica,
+                store.audit(),
+                controllers.waiting(),
+                dns.privateZones()::views,
+                BOOKMARK_INTERVAL),
+            new ConditionService(reads, headers, controllers.refresher()),
+            new TrafficService(dns.traffic(), replica, cluster.members(), cluster.peers()),
             new ExplainService(
                 reads,
                 headers,
                 journal,
-                node.places(),
-                node.clients(),
-                node.catalog(),
-                node.answersDns()),
+                dns.geoIp(),
+                context::dnsClients,
+                context.config().dns().transfers().catalog(),
+                answersDns),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),
-            new SourceService(changes, reads, headers, node.waiting()),
+            new SourceService(changes, reads, headers, controllers.waiting()),
             new GuardService(changes, reads, headers),
-            new TargetService(changes, reads, headers, node.targetDelays()),
-            new BackendService(changes, reads, headers, node.backends()),
-            new PlannerService(changes, reads, headers, node.waiting(), node.refresher()),
-            new AuditService(
-                replica, reads, headers, node.audit(), journal, node.bookmarkInterval()),
+            new TargetService(changes, reads, headers, context.calls()::targetAnswered),
+            new BackendService(changes, reads, headers, store.backends()),
+            new PlannerService(
+                changes, reads, headers, controllers.waiting(), controllers.refresher()),
+            new AuditService(replica, reads, headers, store.audit(), journal, BOOKMARK_INTERVAL),
             new BackupService(
-                changes, reads, headers, node.cluster(), node.version(), InstantSource.system()),
-            new MembershipService(replica, node.members(), node.refusedRules()),
+                changes,
+                reads,
+                headers,
+                context.config().cluster(),
+                context.version(),
+                InstantSource.system()),
+            new MembershipService(replica, cluster.members(), context.calls()::refused),
             new AccessService(changes, reads, headers, encryption),
             new OutcomeService(reads, headers),
-            cluster),
+            status),
         reads);
   }
 
-  private static ClusterService.NodeParts statusParts(Dependencies node) {
+  private static ClusterService.NodeParts statusParts(NodeParts node) {
     return new ClusterService.NodeParts(
         node.replica(),
-        node.members(),
-        node.secret(),
-        node.version(),
-        node.commit(),
-        node.journal(),
-        node.journalCopy(),
-        node.privateZones(),
-        node.config(),
-        node.clients(),
-        node.updates(),
-        node.secondaries(),
-        node.dnsReplies(),
-        node.expiries(),
-        node.drift(),
-        node.zoneReplies());
+        node.cluster().members(),
+        node.dns().keys()::secret,
+        node.context().version(),
+        node.context().commit(),
+        node.store().journal(),
+        node.cluster().journalCopy(),
+        node.dns().privateZones(),
+        node.context().running(),
+        node.context()::dnsClients,
+        node.dns().updates(),
+        node.dns().secondaries()::secondaries,
+        node.dns().queries()::repliesByRcode,
+        node.cluster().expiries(),
+        node.controllers().drift(),
+        node.dns().queries()::repliesByZone);
   }
 
-  private static OverviewService.NodeParts overviewParts(Dependencies node) {
+  private static OverviewService.NodeParts overviewParts(NodeParts node) {
     return new OverviewService.NodeParts(
-        node.expiries(), node::askMembers, node.refresher(), node.waiting(), node.lostPlanners());
+        node.cluster().expiries(),
+        node.cluster()::askMembers,
+        node.controllers().refresher(),
+        node.controllers().waiting(),
+        node.store().lostPlanners());
   }
 
   public List<BindableService> all() {

@@ -1,4 +1,4 @@
-package dev.holdfast.server;
+package dev.holdfast.server.parts;
 
 import dev.holdfast.replica.Members;
 import dev.holdfast.replica.membership.Configuration;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /// The current members of the cluster. A cluster that an older release has formed does not store
 /// the members' gRPC addresses, so this node's configuration fills them in.
-final class CurrentMembers implements Supplier<Configuration> {
+public final class CurrentMembers implements Supplier<Configuration> {
 
   private final Members members;
   private final Map<String, Member> configured;
@@ -27,7 +27,7 @@ final class CurrentMembers implements Supplier<Configuration> {
   }
 
   /// Converts a configured member to the replica's form.
-  static Member member(MemberConfig member) {
+  public static Member member(MemberConfig member) {
     return new Member(
         member.id(),
         member.raft().toString(),
