@@ -131,6 +131,21 @@ class CommandLineTest {
   }
 
   @Test
+  void theFirstScreenOfTheHelpSaysThatHoldfastAnswersDnsAndHasTheEverydayCommands() {
+    String screen = String.join("\n", Cli.run("--help").out().lines().limit(24).toList());
+
+    assertThat(screen)
+        .containsSubsequence(
+            "Holdfast answers DNS",
+            "\n  records get ",
+            "\n  records put ",
+            "\n  records delete ",
+            "\n  plan diff ",
+            "\n  zone sign ",
+            "DNSSEC");
+  }
+
+  @Test
   void theHelpGroupsCommandsByTaskAndListsTheClustersOptionsApart() {
     assertThat(Cli.run("--help").out())
         .containsSubsequence(

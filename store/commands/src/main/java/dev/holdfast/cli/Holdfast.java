@@ -24,6 +24,7 @@ import dev.holdfast.cli.freeze.ListFreezes;
 import dev.holdfast.cli.freeze.Unfreeze;
 import dev.holdfast.cli.guard.GuardCommands;
 import dev.holdfast.cli.health.ShowHealth;
+import dev.holdfast.cli.importing.ImportZone;
 import dev.holdfast.cli.local.Down;
 import dev.holdfast.cli.local.RunExampleBackends;
 import dev.holdfast.cli.local.RunLocalAgents;
@@ -31,13 +32,18 @@ import dev.holdfast.cli.local.Up;
 import dev.holdfast.cli.member.MemberCommands;
 import dev.holdfast.cli.outside.TargetCommands;
 import dev.holdfast.cli.override.OverrideCommands;
+import dev.holdfast.cli.plan.DiffPlan;
 import dev.holdfast.cli.plan.PlanCommands;
 import dev.holdfast.cli.plan.RollBack;
+import dev.holdfast.cli.records.DeleteRecords;
+import dev.holdfast.cli.records.GetRecords;
 import dev.holdfast.cli.records.GiveBack;
+import dev.holdfast.cli.records.PutRecords;
 import dev.holdfast.cli.records.RecordCommands;
 import dev.holdfast.cli.retire.RetireCommands;
 import dev.holdfast.cli.rollout.AbortRollOut;
 import dev.holdfast.cli.rollout.RollOutCommands;
+import dev.holdfast.cli.signing.SignZone;
 import dev.holdfast.cli.source.SourceCommands;
 import dev.holdfast.cli.traffic.ShowTraffic;
 import dev.holdfast.cli.zone.ZoneCommands;
@@ -51,12 +57,15 @@ import picocli.CommandLine.ScopeType;
 /// The `holdfast` command, of which all others are subcommands.
 @Command(
     name = "holdfast",
-    description = "An authoritative DNS server on a Raft-replicated store.",
+    description =
+        "Holdfast answers DNS queries. It is an authoritative name server, replicated by Raft.",
     versionProvider = Version.class,
     footer = {
       "  holdfast up",
       "  holdfast status",
       "  holdfast zone import eu.example.zone",
+      "  holdfast records put www.eu.example. 300 A 192.0.2.80",
+      "  holdfast plan diff plans/",
       "  holdfast plan submit plans/ --enact",
       "",
       "Exit codes: 0 done, 1 refused, 2 invalid input, 3 no answer (a change may have been made)."
@@ -111,7 +120,17 @@ final class Holdfast {
     return List.of(
         new Task("Run a cluster on this machine", List.of(Up.class, Down.class)),
         new Task(
-            "Change records",
+            "Everyday tasks",
+            List.of(
+                new Nested(RecordCommands.class, GetRecords.class),
+                new Nested(RecordCommands.class, PutRecords.class),
+                new Nested(RecordCommands.class, DeleteRecords.class),
+                new Nested(PlanCommands.class, DiffPlan.class),
+                new Nested(ZoneCommands.class, ImportZone.class),
+                new Nested(ZoneCommands.class, SignZone.class)),
+            List.of()),
+        new Task(
+            "All commands for zones, records and plans",
             List.of(
                 ZoneCommands.class,
                 RecordCommands.class,

@@ -65,7 +65,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast plan diff 17 --all --output json",
       PlanFileOptions.EXAMPLE
     })
-final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown {
+public final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown {
 
   @Parameters(
       index = "0",

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast records delete api.eu.example. TXT",
       "  holdfast records delete api.eu.example. --grant-override --reason 'service shut down'"
     })
-final class DeleteRecords extends ClusterCommand {
+public final class DeleteRecords extends ClusterCommand {
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The DNS name.")
   private String name;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast records get api.eu.example. www.eu.example. --type A,AAAA --output json",
       "  holdfast records get api.eu.example. --client 198.51.100.7"
     })
-final class GetRecords extends ClusterCommand {
+public final class GetRecords extends ClusterCommand {
 
   @Parameters(
       arity = "1..*",

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast records put eu.example. 300 TXT 'v=spf1 mx -all'",
       "  holdfast records put api.eu.example. 60 A 192.0.2.3 --if-generation 17"
     })
-final class PutRecords extends ClusterCommand {
+public final class PutRecords extends ClusterCommand {
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The DNS name.")
   private String name;
