@@ -16,7 +16,7 @@ rm -rf "$copy/cache"
 # only for beans and pictures, which Holdfast has none of.
 "$jdk/bin/jlink" --output "$copy/java" --compress zip-9 --strip-debug --no-header-files --no-man-pages --add-modules \
 java.instrument,java.management,java.naming,java.net.http,java.rmi,java.sql,\
-jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.unsupported,jdk.zipfs
+jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
 # Debuggers alone read the symbols of the JVM, a sixth of its size.
 if command -v strip >/dev/null; then strip "$copy/java/lib/server/libjvm.so"; fi
 

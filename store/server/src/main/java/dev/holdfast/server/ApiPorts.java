@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.server.call.AccessInterceptor;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.CallLimits;
@@ -10,6 +11,8 @@ import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.RateLimiter;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.console.Console;
+import dev.holdfast.server.gateway.Gateway;
+import dev.holdfast.server.gateway.JsonApi;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
 import dev.holdfast.server.metrics.CallMeter;
@@ -34,13 +37,20 @@ final class ApiPorts {
   private final Authentication authentication;
   private final AccessInterceptor gate;
   private final List<ServerInterceptor> interceptors;
+  private final PortShares shares;
+
+  /// Counts the connections of the gRPC port, and those of the HTTP port that carry a stream.
+  private final OpenConnections connections;
 
   ApiPorts(
       NodeParts node,
       Services services,
       NodeTls nodeTls,
       Authentication authentication,
-      Tracing tracing) {
+      Tracing tracing,
+      PortShares shares) {
+    this.shares = shares;
+    this.connections = new OpenConnections(shares.grpc(), (shares.grpc() + 1) / 2);
     this.node = node;
     this.services = services;
     this.nodeTls = nodeTls;
@@ -55,19 +65,22 @@ final class ApiPorts {
     this.interceptors = interceptors(tracing);
   }
 
-  void openHttp(OwnAddresses addresses, PortShares shares, NodeReadiness readiness) {
+  void openHttp(OwnAddresses addresses, NodeReadiness readiness) {
+    Gateway gateway = gateway();
     Pages pages =
         new Pages(
             new HttpPages.PageAccess(authentication, gate)::refusal,
             HttpPages.of(node.context().metrics(), readiness),
-            Map.of(Console.PATH, console()),
+            Map.of(Console.PATH, console(gateway), JsonApi.PATHS, new JsonApi(gateway)),
             Console.PATH);
     node.context()
         .closing()
-        .add(HttpPort.open(addresses.http(), nodeTls.openToAll(), shares.http(), pages));
+        .add(
+            HttpPort.open(
+                addresses.http(), nodeTls.openToAll(), shares.http(), connections, pages));
   }
 
-  void openGrpc(OwnAddresses addresses, PortShares shares, HealthReporter health) {
+  void openGrpc(OwnAddresses addresses, HealthReporter health) {
     List<BindableService> all = new ArrayList<>(services.all());
     all.add(health.healthService());
     Closer closing = node.context().closing();
@@ -78,7 +91,7 @@ final class ApiPorts {
             all,
             interceptors,
             node.config().limits(),
-            shares.grpc()));
+            connections));
     // The streams must end before the port closes, or the port would wait for them.
     closing.add(node.store().watches()::close);
     closing.add(node.store().audit()::endStreams);
@@ -111,16 +124,24 @@ final class ApiPorts {
     return all;
   }
 
-  private Console console() {
-    return Console.on(
-        new Console.Ground(
+  private Gateway gateway() {
+    return new Gateway(
+        new Gateway.Ground(
             node.config().node(),
             node.config().self().http().host(),
             nodeTls.tls().isPresent(),
             authentication,
-            () -> node.replica().applied().state(),
             node.cluster().peers(),
             services.all(),
             interceptors));
+  }
+
+  private Console console(Gateway gateway) {
+    return new Console(
+        node.config().node(),
+        nodeTls.tls().isPresent(),
+        authentication,
+        () -> node.replica().applied().state(),
+        gateway);
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.replica.port.GrpcConnectionLimit;
 import dev.holdfast.server.call.UnreadableRequests;
@@ -68,14 +69,14 @@ final class GrpcPort implements AutoCloseable {
   ///
   /// @param credentials how this node and its callers authenticate each other
   /// @param interceptors from the outermost to the innermost
-  /// @param connectionLimit how many connections may be open; one client may have half of them
+  /// @param connectionLimit counts the open connections
   static GrpcPort open(
       List<InetSocketAddress> addresses,
       ServerCredentials credentials,
       List<BindableService> services,
       List<ServerInterceptor> interceptors,
       NodeConfig.Limits limits,
-      int connectionLimit) {
+      OpenConnections connectionLimit) {
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("call-", 0).factory());
     ExchangeService exchanges =
@@ -141,8 +142,8 @@ final class GrpcPort implements AutoCloseable {
     private final EventLoopGroup acceptor = threads("grpc-acceptor", 1);
     private final EventLoopGroup workers = threads("grpc", 0);
 
-    GrpcConnections(int total) {
-      this.limit = new GrpcConnectionLimit(total, (total + 1) / 2);
+    GrpcConnections(OpenConnections open) {
+      this.limit = new GrpcConnectionLimit(open);
     }
 
     /// @param count 0 for Netty's default, which depends on the number of CPUs

@@ -119,9 +119,9 @@ public final class Node implements AutoCloseable {
 
     Authentication authentication = authentication(parts, tls);
     new DnsPort(parts, services, readiness).open(addresses, shares, tls, authentication);
-    ApiPorts api = new ApiPorts(parts, services, tls, authentication, tracing);
-    api.openHttp(addresses, shares, readiness);
-    api.openGrpc(addresses, shares, health);
+    ApiPorts api = new ApiPorts(parts, services, tls, authentication, tracing, shares);
+    api.openHttp(addresses, readiness);
+    api.openGrpc(addresses, health);
 
     closing.add(health).begin();
     updateReadiness = health::update;

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /// How many connections each port may have open. Each connection takes a file descriptor. The log
 /// and the snapshots need descriptors at any time, and a node that cannot open a file has to stop.
 ///
-/// @param grpc the connections of the gRPC port
+/// @param grpc the connections of the gRPC port, and those of the HTTP port that carry a watch
 /// @param http the connections of the HTTP port
 /// @param dns the limits for DNS over TCP, which also apply to DNS over TLS
 record PortShares(int grpc, int http, ConnectionLimits dns) {

@@ -106,7 +106,8 @@ class HealthTest {
 
     assertThat(page.statusCode()).isEqualTo(404);
     assertThat(page.body())
-        .isEqualTo("There are only /console, /livez, /metrics, /readyz, /readyz/dns\n");
+        .isEqualTo(
+            "There are only /console, /holdfast.v1.*, /livez, /metrics, /readyz, /readyz/dns\n");
   }
 
   @Test

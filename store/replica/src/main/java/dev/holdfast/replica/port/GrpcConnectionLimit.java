@@ -20,7 +20,12 @@ public final class GrpcConnectionLimit {
   private final OpenConnections open;
 
   public GrpcConnectionLimit(int total, int perClient) {
-    this.open = new OpenConnections(total, perClient);
+    this(new OpenConnections(total, perClient));
+  }
+
+  /// @param open may also count connections of another port
+  public GrpcConnectionLimit(OpenConnections open) {
+    this.open = open;
   }
 
   /// Counts a new connection. Returns false if the caller has to close it instead.

@@ -4,6 +4,7 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.server.gateway.ApiJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.Identity;
+import dev.holdfast.server.gateway.ApiBridge;
 import dev.holdfast.server.read.UnicodeNames;
 import dev.holdfast.server.translation.refusal.Refusals;
 import io.grpc.Status;
@@ -44,7 +45,7 @@ final class Forms {
     Caller caller = new Caller(named.name(), shown, states.get());
     caller.require(Role.READER, new Area.Nowhere());
     FormInput input = new FormInput(json);
-    return ApiJson.object(
+    return ConsoleJson.object(
         switch (form) {
           case "controls" -> OfferedControls.of(input, caller);
           case "types" -> RecordSetForm.types();

@@ -1,5 +1,6 @@
 package dev.holdfast.server.console;
 
+import dev.holdfast.server.gateway.ApiBridge;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PreviewPlanRequest;

@@ -10,6 +10,7 @@ import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.Identity;
+import dev.holdfast.server.gateway.Gateway;
 import dev.holdfast.server.http.HttpExchange;
 import dev.holdfast.server.http.ReceivedRequest;
 import java.util.Optional;
@@ -65,13 +66,7 @@ final class SignIn {
       throw new Failure.Unauthenticated("This is not a token; a token begins with holdfast_")
           .toException();
     }
-    authentication.identify(
-        new Authentication.Shown(
-            Optional.empty(),
-            exchange.request().from(),
-            Optional.of(CallMetadata.BEARER + token.strip()),
-            Optional.empty(),
-            false));
+    authentication.identify(Gateway.onlyToken(exchange.request(), token));
     setCookie(exchange, token.strip(), "");
   }
 

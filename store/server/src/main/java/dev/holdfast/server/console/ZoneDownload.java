@@ -5,6 +5,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.UnexpectedFailure;
+import dev.holdfast.server.gateway.ApiBridge;
+import dev.holdfast.server.gateway.ApiJson;
 import dev.holdfast.server.http.HttpExchange;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.v1.GetZoneRequest;

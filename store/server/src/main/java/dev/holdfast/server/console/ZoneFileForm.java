@@ -11,6 +11,8 @@ import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.gateway.ApiBridge;
+import dev.holdfast.server.gateway.ApiJson;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PreviewPlanRequest;

@@ -11,11 +11,13 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -41,10 +43,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private final HttpHandler handler;
   private final Executor threads;
   private final OpenConnections.Connection place;
+  private final OpenConnections streams;
   private final RequestBody.Quota bodies;
   private Optional<HttpRequest> head = Optional.empty();
   private RequestBody body;
   private boolean answering;
+
+  /// Whether the response under way is the last one, so that further input means nothing.
+  private boolean isLast;
 
   /// The data that the client has sent after the request that is being answered.
   private final Queue<HttpObject> held = new ArrayDeque<>();
@@ -55,10 +61,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       HttpHandler handler,
       Executor threads,
       OpenConnections.Connection place,
+      OpenConnections streams,
       RequestBody.Quota bodies) {
     this.handler = handler;
     this.threads = threads;
     this.place = place;
+    this.streams = streams;
     this.bodies = bodies;
     this.body = new RequestBody(bodies);
   }
@@ -69,6 +77,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private void awaitRequest(ChannelHandlerContext context) {
+    if (isLast) {
+      return;
+    }
     body.release();
     body = new RequestBody(bodies);
     head = Optional.empty();
@@ -93,6 +104,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+    if (isLast) {
+      return;
+    }
     if (answering) {
       held.add(ReferenceCountUtil.retain(part));
     } else {
@@ -107,11 +121,16 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
     if (part instanceof HttpRequest begun) {
       head = Optional.of(begun);
+      body.expect(HttpUtil.getContentLength(begun, 0L));
+    }
+    if (head.isEmpty()) {
+      // This is the rest of a body that was too large, and whose request has its response.
+      return;
     }
     if (part instanceof HttpContent content) {
       body.add(content.content());
     }
-    if (part instanceof LastHttpContent && head.isPresent()) {
+    if (part instanceof LastHttpContent || (body.isDropped() && HttpUtil.isKeepAlive(head.get()))) {
       answer(context, head.get());
     }
   }
@@ -128,7 +147,33 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     context.channel().config().setAutoRead(false);
     timeout.ifPresent(it -> it.cancel(false));
     place.busy();
-    threads.execute(() -> answer(context, new HttpExchange(request, context.channel())));
+    HttpExchange exchange =
+        new HttpExchange(request, context.channel(), () -> becomeStream(context, request.from()));
+    threads.execute(() -> answer(context, exchange));
+  }
+
+  /// Moves this connection from the limit of the HTTP port to that of the streams, for the rest of
+  /// its life. Otherwise a few hundred watches would keep health checks and the console out.
+  ///
+  /// @return false if the streams are at their limit
+  private boolean becomeStream(ChannelHandlerContext context, InetAddress from) {
+    Channel channel = context.channel();
+    Optional<OpenConnections.Connection> counted = streams.add(from, channel::close);
+    if (counted.isEmpty()) {
+      return false;
+    }
+    counted.get().busy();
+    channel.closeFuture().addListener(_ -> counted.get().closed());
+    place.closed();
+    context
+        .executor()
+        .execute(() -> {
+          isLast = true;
+          body.release();
+          // Only a read shows that the client has closed the connection.
+          channel.config().setAutoRead(true);
+        });
+    return true;
   }
 
   private ReceivedRequest request(Channel channel, HttpRequest begun) throws URISyntaxException {

@@ -40,27 +40,32 @@ public final class HttpPort implements AutoCloseable {
   private final Optional<SSLContext> tls;
   private final HttpHandler handler;
   private final OpenConnections open;
+  private final OpenConnections streams;
   private final List<Channel> listeners = new ArrayList<>();
 
   private HttpPort(
       List<InetSocketAddress> addresses,
       Optional<SSLContext> tls,
       int connections,
+      OpenConnections streams,
       HttpHandler handler) {
     this.tls = tls;
     this.handler = handler;
+    this.streams = streams;
     this.open = new OpenConnections(connections, (connections + 1) / 2);
     addresses.forEach(address -> listeners.add(listen(address)));
   }
 
   /// @param tls empty for plain HTTP
   /// @param connections how many may be open; one client may have half of them
+  /// @param streams counts a connection instead, once it has a response without a time limit
   public static HttpPort open(
       List<InetSocketAddress> addresses,
       Optional<SSLContext> tls,
       int connections,
+      OpenConnections streams,
       HttpHandler handler) {
-    return new HttpPort(addresses, tls, connections, handler);
+    return new HttpPort(addresses, tls, connections, streams, handler);
   }
 
   private Channel listen(InetSocketAddress address) {
@@ -105,7 +110,7 @@ public final class HttpPort implements AutoCloseable {
         .addLast(new HttpServerCodec())
         .addLast(new HttpServerKeepAliveHandler())
         .addLast(new HttpServerExpectContinueHandler())
-        .addLast(new HttpConnection(handler, threads, place.get(), bodies));
+        .addLast(new HttpConnection(handler, threads, place.get(), streams, bodies));
   }
 
   /// Client certificates are optional: some pages are open to callers without one.

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param refusal returns the response for a caller who may not see details, and otherwise empty
 /// @param pages by path; each gets the refusal for its caller, if any
-/// @param directories by path; each answers every request at and below its path
+/// @param directories by path; each answers every request at and below its path. A path that ends
+///   in `*` stands for all paths that begin like it
 /// @param home the path to which `/` leads
 public record Pages(
     Function<HttpCaller, Optional<Page>> refusal,
@@ -35,7 +36,7 @@ public record Pages(
     String path = Optional.ofNullable(exchange.request().uri().getPath()).orElse("");
     Optional<HttpHandler> directory =
         directories.entrySet().stream()
-            .filter(entry -> path.equals(entry.getKey()) || path.startsWith(entry.getKey() + "/"))
+            .filter(entry -> contains(entry.getKey(), path))
             .map(Map.Entry::getValue)
             .findFirst();
     if (directory.isPresent()) {
@@ -45,6 +46,12 @@ public record Pages(
     Page page = page(path, exchange);
     exchange.header("Content-Type", page.contentType());
     exchange.respond(page.status(), page.body().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static boolean contains(String directory, String path) {
+    return directory.endsWith("*")
+        ? path.regionMatches(0, directory, 0, directory.length() - 1)
+        : path.equals(directory) || path.startsWith(directory + "/");
   }
 
   private Page page(String path, HttpExchange exchange) {

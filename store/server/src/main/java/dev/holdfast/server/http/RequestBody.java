@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The body of a request as it arrives. One that is too large is read to its end but not kept, so
-/// that its client sees the response.
+/// The body of a request as it arrives. One that is too large is not kept. It is still read to its
+/// end, because many clients look for the response only after they have sent everything.
 final class RequestBody {
 
   /// JSON is longer than the message, whose own limit the interceptors check.
@@ -43,6 +43,17 @@ final class RequestBody {
 
   RequestBody(Quota quota) {
     this.quota = quota;
+  }
+
+  /// Drops the body in advance if its announced length is too large.
+  void expect(long length) {
+    if (length > LIMIT) {
+      drop(new Failure.OverLimit("request", LIMIT + " bytes", length + " bytes"));
+    }
+  }
+
+  boolean isDropped() {
+    return excess.isPresent();
   }
 
   void add(ByteBuf part) {

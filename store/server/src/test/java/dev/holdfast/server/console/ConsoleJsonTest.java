@@ -6,7 +6,7 @@ import dev.holdfast.v1.GetHistoryResponse;
 import org.junit.jupiter.api.Test;
 
 /// Goal: the console gets a routing policy in the lines that the commands print, beside its fields.
-class ApiJsonTest {
+class ConsoleJsonTest {
 
   private final GetHistoryResponse.Builder response = GetHistoryResponse.newBuilder();
 
@@ -20,7 +20,7 @@ class ApiJsonTest {
         .setTtlSeconds(60)
         .setTarget("cdn.example.");
 
-    assertThat(ApiJson.print(response))
+    assertThat(ConsoleJson.DIALECT.print(response))
         .contains("\"aliases\":[{\"type\":\"A\",\"ttlSeconds\":60,\"target\":\"cdn.example.\"}]")
         .contains("\"planFileLines\":[\"A 60 ALIAS cdn.example.\"]");
   }
@@ -29,6 +29,6 @@ class ApiJsonTest {
   void aPolicyThatThisReleaseCannotReadDoesNotFailTheResponse() {
     response.addContentsBuilder().getDefinitionBuilder().addAliasesBuilder().setType("A");
 
-    assertThat(ApiJson.print(response)).contains("cannot show the routing policy");
+    assertThat(ConsoleJson.DIALECT.print(response)).contains("cannot show the routing policy");
   }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.server.console;
+package dev.holdfast.server.gateway;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

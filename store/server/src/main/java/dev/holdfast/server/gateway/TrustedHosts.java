@@ -1,4 +1,4 @@
-package dev.holdfast.server.console;
+package dev.holdfast.server.gateway;
 
 import dev.holdfast.contract.Failure;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.holdfast.server.console;
+package dev.holdfast.server.gateway;
 
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -8,6 +8,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -25,17 +26,14 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
   /// Responses in the queue from which on a stream waits.
   private static final int QUEUED = 4;
 
-  /// Receives what the service sends.
-  interface Receiver<R> {
-    void message(R message) throws IOException;
-
-    void end(Status status, Metadata trailers) throws IOException;
-  }
-
   private sealed interface Event<R> {
     record Message<R>(R message) implements Event<R> {}
 
     record End<R>(Status status, Metadata trailers) implements Event<R> {}
+
+    record TimeUp<R>() implements Event<R> {}
+
+    record Abandoned<R>() implements Event<R> {}
   }
 
   private final MethodDescriptor<Q, R> method;
@@ -49,36 +47,43 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     this.connection = connection;
   }
 
-  /// Makes the call and returns once it is over, or has lasted for `limit`.
+  /// Makes the call and returns once it is over. A stream that has lasted for `limit` ends without
+  /// an error.
+  ///
+  /// @throws io.grpc.StatusRuntimeException if the call fails
   void run(
       ServerMethodDefinition<Q, R> definition,
       Metadata headers,
       Q request,
-      Duration limit,
-      Receiver<R> receiver)
+      Optional<Duration> limit,
+      ApiBridge.Sink<R> sink)
       throws IOException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    Optional<Long> deadline = limit.map(it -> System.nanoTime() + it.toNanos());
     Listener<Q> listener = definition.getServerCallHandler().startCall(this, headers);
     boolean complete = false;
     try {
       listener.onMessage(request);
       listener.onHalfClose();
       while (!complete) {
-        Optional<Event<R>> event = next(deadline);
-        if (event.isEmpty()) {
-          receiver.end(timeUp(), new Metadata());
-          return;
-        }
-        switch (event.get()) {
+        switch (next(deadline)) {
           case Event.Message<R>(R message) -> {
-            receiver.message(message);
+            sink.accept(message);
             listener.onReady();
           }
           case Event.End<R>(Status status, Metadata trailers) -> {
             complete = true;
             listener.onComplete();
-            receiver.end(status, trailers);
+            if (!status.isOk()) {
+              throw status.asRuntimeException(trailers);
+            }
           }
+          case Event.TimeUp<R>() -> {
+            if (method.getType() == MethodDescriptor.MethodType.UNARY) {
+              throw TOO_LATE.asRuntimeException();
+            }
+            return;
+          }
+          case Event.Abandoned<R>() -> throw new IOException("the client has left");
         }
       }
     } finally {
@@ -89,16 +94,21 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     }
   }
 
-  private Status timeUp() {
-    return method.getType() == MethodDescriptor.MethodType.UNARY ? TOO_LATE : Status.OK;
+  /// Cancels the call, because its client has left. Any thread may call this.
+  void abandon() {
+    events.add(new Event.Abandoned<>());
   }
 
-  private Optional<Event<R>> next(long deadline) {
+  private Event<R> next(Optional<Long> deadline) throws IOException {
     try {
-      return Optional.ofNullable(events.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
-    } catch (InterruptedException _) {
+      return deadline.isEmpty()
+          ? events.take()
+          : Objects.requireNonNullElseGet(
+              events.poll(deadline.get() - System.nanoTime(), TimeUnit.NANOSECONDS),
+              Event.TimeUp::new);
+    } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
-      return Optional.empty();
+      throw new IOException("the node stops", stopping);
     }
   }
 
