@@ -192,6 +192,10 @@ final class SourceBugs {
             "production branch",
             edit(ORDER, "peers = othersOfSource()", "peers = others()")),
         ScriptedBugs.of(
+            "aPlannerThatHasLeftASideBranchNoLongerAgreesInTheZoneOfThatBranch",
+            "production branch",
+            edit(ORDER, "state.has(Feature.AGREEMENT_NEEDS_FILES)", "head == null")),
+        ScriptedBugs.of(
             "onePlannerDoesNotTakeBackAZoneThatTheOthersLack",
             "no way back",
             edit(ORDER, "branch.isKnown() ? othersOfSource() : others()", "others()")),

@@ -252,6 +252,9 @@ public enum Feature {
   /// earlier edit at that name is undone too.
   RESTORED_BY_RECORD_SET(10),
 
+  /// A planner agrees with a version of a zone only while its status report lists that zone.
+  AGREEMENT_NEEDS_FILES(10),
+
   /// The records that a parent zone has within another zone can be orphans, except for the
   /// delegation and its glue.
   PARENT_ORPHANS(10),

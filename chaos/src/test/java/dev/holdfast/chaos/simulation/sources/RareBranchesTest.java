@@ -53,6 +53,22 @@ public class RareBranchesTest {
     assertThat(headOf(Layout.LAB)).isEqualTo(red.tip().checkout.key());
   }
 
+  /// The order of seed 974869393.
+  @Test
+  public void aPlannerThatHasLeftASideBranchNoLongerAgreesInTheZoneOfThatBranch() {
+    begin();
+    Snapshot withoutLab = red.tip();
+    Snapshot idea = red.commitAside(deployLabThroughFirst(), "idea");
+    second.checkOut(idea, "idea");
+    second.step();
+    second.checkOut(withoutLab, Repository.MAIN);
+    second.step();
+    agents.rest();
+    first.checkOut(idea, "idea");
+    agents.rest();
+    assertThat(headOf(Layout.LAB)).isEqualTo(red.tip().checkout.key());
+  }
+
   @Test
   public void onePlannerDoesNotTakeBackAZoneThatTheOthersLack() {
     begin();

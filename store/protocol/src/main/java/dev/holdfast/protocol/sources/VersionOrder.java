@@ -339,8 +339,17 @@ public final class VersionOrder {
         .filter(it ->
             !it.equals(offer.planner())
                 && PlannerScope.of(state, it).reachesFilesOf(offered.zone()))
-        .map(it -> head.copyOf(it).filter(_ -> isReporting(state, stored, it)))
+        .map(it -> head.copyOf(it).filter(_ -> isReporting(state, stored, it) && !lacksZone(it)))
         .toList();
+  }
+
+  /// A planner offers nothing for a zone that has left its files, so its last copy stays in the
+  /// head. Only its status report shows that the copy is stale.
+  private boolean lacksZone(String planner) {
+    PlannerStatus status = state.planners().byKey().get(planner);
+    return state.has(Feature.AGREEMENT_NEEDS_FILES)
+        && status != null
+        && !status.zones().containsKey(offered.zone());
   }
 
   /// Whether a planner of the source is at work in the zone. A planner that has just started has a
