@@ -64,6 +64,7 @@ ASSUME Without \subseteq
       "verdicts are restored", "upgrade makes verdicts",
       "first verdicts wait", "drain doubts old", "old beats dead", "edit doubts old",
       "minimum is kept", "usual answer suffices", "kept weighs least",
+      "rejected address holds",
       "dead edit waits", "wildcard counts", "closing needs permission",
       "permission lasts", "permission covers zone", "permission ends at zone",
       "permission is restored", "only refresh closes",
@@ -577,6 +578,9 @@ UsualAnswerSuffices == "usual answer suffices" \notin Without
 
 \* An address that a guard keeps weighs no more than the lightest healthy one.
 KeptWeighsLeast == "kept weighs least" \notin Without
+
+\* A plan waits at a new name below a wildcard while its address is rejected.
+RejectedAddressHolds == "rejected address holds" \notin Without
 
 \* A plan waits while it would turn a working answer into a dead one.
 DeadEditWaits == "dead edit waits" \notin Without

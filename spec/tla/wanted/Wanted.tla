@@ -249,6 +249,13 @@ IsTooBroad(p) == Share > 0 /\ Cardinality(plans[p].settled \cup Counting(p)) > S
 IsUnchecked(n, wanted) ==
     AwaitsChecks(live[n].wanted.A, wanted.A, facts, live[n].answer, Reselected(live[n], wanted).answer)
 
+(* Whether plan p would begin a name without the address that it has for   *)
+(* that name.  The other records would hide the wildcard.                  *)
+LacksRejectedAddress(p, n) ==
+    /\ RejectedAddressHolds /\ live[n].wanted = Nothing
+    /\ <<"A", plans[p].entries[n].A>> \in live[n].rejected /\ plans[p].entries[n].A # "none"
+    /\ Merged(plans[p].entries[n], n) # Nothing
+
 (* Whether an edit would turn a working answer into a dead one.  A         *)
 (* wildcard answers for a name that does not exist.                        *)
 IsDead(n, wanted) ==
@@ -360,6 +367,7 @@ Accepted(p, slice) ==
     LET open == {n \in (slice \cap IF Fence THEN Ahead(p) ELSE DOMAIN plans[p].entries) \ frozen :
                     \E edit \in {EditOf(p, n)} :
                         /\ ~IsUnchecked(n, edit.wanted) /\ ~IsDead(n, edit.wanted)
+                        /\ ~LacksRejectedAddress(p, n)
                         /\ edit.isUndo \/ ~IsTooFast(live[n], edit.wanted)
                         /\ NoPredecessor \/ ~HasLostItsPlan(n)}
         counting == Counting(p)
@@ -849,6 +857,14 @@ Served(n) == IF LiveByValue \/ ~HasLostItsPlan(n) THEN live[n].answer ELSE Whole
 (* Promise 2 is that every client gets an address, from the name or from   *)
 (* the wildcard.                                                           *)
 NeverEmpty == \A n \in Names : (n = "new" /\ live[n].wanted = Nothing) \/ \A c \in Clients : Served(n)[c] # {}
+
+(* A plan that has an address for a new name must not hide the wildcard    *)
+(* without giving the name an address.                                     *)
+NewNameGetsAddress ==
+    [][\A n \in Own, p \in DOMAIN plans :
+          /\ live[n].wanted = Nothing /\ live'[n].wanted # Nothing
+          /\ live'[n].fence = plans[p].generation /\ plans[p].entries[n].A # "none"
+          => live'[n].wanted.A # "none"]_vars
 
 (* Promise 3 is that deleting a plan changes no answer.                    *)
 CleanUpIsSafe ==

@@ -80,6 +80,10 @@ final class UndoBugs {
             edit(UNDO + "Rejecting.java", "state.has(Feature.OVERTAKEN_IN_ROLL_OUTS)", "false"),
             "undo"),
         of(
+            "aNewNameWaitsWithAllItsRecordsWhileItsAddressesAreRejected",
+            edit(WRITE + "RejectedValues.java", "state.has(Feature.REJECTED_ADDRESSES)", "false"),
+            "never empty"),
+        of(
             "aPutInTheFirstStageOpensNoLargerStage",
             edit(WRITE + "StageLimit.java", ".repairs = true", ".repairs = false"),
             "containment"),
@@ -101,7 +105,7 @@ final class UndoBugs {
             "containment"),
         of(
             "theFilesOfACleanedPlanAreRefusedWhenTheyComeAgain",
-            edit(WRITE + "LiveWriter.java", ".or(() -> rejected.refusal(proposal))", ""),
+            edit(WRITE + "LiveWriter.java", ".or(() -> rejected.refusal(state, proposal))", ""),
             "undo"),
         of(
             "poolsCorrectStaticRecordsThatAreOneOfTheirAnswers",

@@ -242,6 +242,9 @@ public enum Feature {
   /// A stage of a rollout holds a new name only while a wildcard answers for it.
   WHOLE_SUBTREES(10),
 
+  /// A plan does not hide a wildcard from a new name whose own addresses are rejected.
+  REJECTED_ADDRESSES(10),
+
   /// An abort deletes a new subtree even if it cannot restore some other name.
   ABORTED_SUBTREES(10),
 

@@ -91,11 +91,20 @@ final class HoldJudge {
     for (View.Name name : view.names().values()) {
       for (RecordType type : files.differences(name)) {
         Slot slot = new Slot(name.owner(), type);
-        if (!mayHold(slot, files)) {
+        if (!mayHold(slot, files) && !waitsForAddress(name, files)) {
           throw Property.UNDO.broken(
               "a value is held back that nobody has undone", slot, slot.in(files), name);
         }
       }
     }
+  }
+
+  /// The other record sets of a new name must not hide the wildcard while an address is held.
+  private boolean waitsForAddress(View.Name name, PlanFiles files) {
+    return name.wanted().isEmpty()
+        && Catalogue.isBelowWildcard(name.owner())
+        && Catalogue.FAMILIES.stream()
+            .map(family -> new Slot(name.owner(), family))
+            .anyMatch(slot -> slot.in(files).isPresent() && mayHold(slot, files));
   }
 }

@@ -95,7 +95,7 @@ final class Judges {
     this.truth = new TruthJudge(world);
     this.retirements = new RetirementJudge(world, chronicle);
     this.resolver = new Resolver(() -> store.state().zones());
-    this.resolvers = new ResolverJudge(world, resolver, holds);
+    this.resolvers = new ResolverJudge(world, resolver);
     this.atomics = new AtomicJudge(world, chronicle);
     this.advice = new AdviceJudge(world);
     this.audit = new AuditJudge(world, resolver);

@@ -20,17 +20,15 @@ final class ResolverJudge {
 
   private final World world;
   private final Resolver resolver;
-  private final HoldJudge holds;
   private final Set<Question> withAddress = new HashSet<>();
 
   /// For each name, the private addresses that some desired state has meant for its outsiders. An
   /// ALIAS may lag behind its target, so earlier ones count too, as do those that were borrowed.
   private final Map<DomainName, Set<String>> disclosed = new HashMap<>();
 
-  ResolverJudge(World world, Resolver resolver, HoldJudge holds) {
+  ResolverJudge(World world, Resolver resolver) {
     this.world = world;
     this.resolver = resolver;
-    this.holds = holds;
   }
 
   void judge(Act act) {
@@ -143,24 +141,7 @@ final class ResolverJudge {
             Situation.EMPTIED_BY_OVERRIDE,
             act.overrides().stream()
                 .anyMatch(id -> world.isForOnePlan(id) && world.lifts(id, NeverEmpty.RULE, owner)))
-        || world.exempts(Situation.WILDCARD_HIDDEN, losesWildcard(act, owner))
-        || world.exempts(Situation.ADDRESS_REJECTED, comesWithoutAddress(act, owner));
-  }
-
-  /// Whether a plan hides the wildcard from a name whose own addresses an operator holds back.
-  private boolean comesWithoutAddress(Act act, DomainName owner) {
-    if (!act.isEnactment()
-        || !act.before().at(owner).wanted().isEmpty()
-        || act.after().source(owner).owner().equals(Catalogue.WILDCARD)) {
-      return false;
-    }
-    PlanFiles files = act.plan().orElseThrow().files();
-    List<Slot> addresses =
-        Catalogue.FAMILIES.stream()
-            .map(family -> new Slot(owner, family))
-            .filter(slot -> slot.in(files).isPresent())
-            .toList();
-    return !addresses.isEmpty() && addresses.stream().allMatch(slot -> holds.mayHold(slot, files));
+        || world.exempts(Situation.WILDCARD_HIDDEN, losesWildcard(act, owner));
   }
 
   /// Whether a new name hides the wildcard from a name that the command was not asked to write.

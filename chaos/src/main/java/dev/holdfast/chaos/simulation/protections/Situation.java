@@ -204,9 +204,6 @@ public enum Situation implements Counted {
   WILDCARD_HIDDEN(
       "names that lost the address of their wildcard to a new name",
       "The name was in another plan or slice than the new one, or in none."),
-  ADDRESS_REJECTED(
-      "new names that lost the address of their wildcard while their own was rolled back",
-      "An operator has rejected only the addresses, and the plan's other records hide the wildcard."),
   PRIVATE_FOR_PRIVATE(
       "private addresses of the office's rule that outsiders got",
       "The desired state gives these outsiders private addresses of that family too."),

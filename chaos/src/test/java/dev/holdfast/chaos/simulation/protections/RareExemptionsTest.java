@@ -71,7 +71,6 @@ public class RareExemptionsTest {
           entry(Situation.ROLLBACK_WOULD_EMPTY, RareExemptionsTest::rollbackWouldEmpty),
           entry(Situation.WAITS_FOR_CLOSED_TARGET, RareExemptionsTest::waitsForClosedTarget),
           entry(Situation.POINTER_OF_MANUAL_ADDRESS, RareExemptionsTest::pointerOfManualAddress),
-          entry(Situation.ADDRESS_REJECTED, RareExemptionsTest::addressRejected),
           entry(Situation.UNDO_FROZEN, RareExemptionsTest::undoFrozen),
           entry(Situation.UNDO_KEEPS_ADDRESS, RareExemptionsTest::undoKeepsAddress),
           entry(Situation.ABORT_KEEPS_WORKING, RareExemptionsTest::abortKeepsWorking),
@@ -345,22 +344,6 @@ public class RareExemptionsTest {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit(label, pooled(Stated.Policy.FAIL_CLOSED, OWN, List.of(site(2, 2))));
     kill(site(2, 2));
-  }
-
-  private void addressRejected() {
-    Command.Held held = new Command.Held.Endpoints(List.of(name("a.w")));
-    run.operator.send(new Command.Freeze(held));
-    run.write("a.w", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
-    run.agents.rest();
-    run.operator.send(
-        new Command.RollBack(
-            new Command.Selection.LiveFrom(run.judges.chronicle().plans().lastKey()),
-            new Command.Destination.Previous(),
-            List.of(),
-            false,
-            Optional.of(RecordType.A)));
-    run.operator.send(new Command.Unfreeze(held));
-    run.agents.rest();
   }
 
   private void undoKeepsAddress() {

@@ -438,6 +438,43 @@ public class RareUndosTest {
     assertThat(run.addresses("n1")).hasSize(3);
   }
 
+  /// The order of seed 84007310.
+  @Test
+  public void aNewNameWaitsWithAllItsRecordsWhileItsAddressesAreRejected() {
+    Command.Held held = new Command.Held.Endpoints(List.of(name("a.w")));
+    run.operator.send(new Command.Freeze(held));
+    run.write("a.w", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
+    run.agents.rest();
+    run.operator.send(
+        new Command.RollBack(
+            new Command.Selection.LiveFrom(lastPlan()),
+            new Command.Destination.Previous(),
+            List.of(),
+            false,
+            Optional.of(RecordType.A)));
+    run.operator.send(new Command.Unfreeze(held));
+    run.agents.rest();
+    assertThat(run.judges.view().at(name("a.w")).wanted()).isEmpty();
+    run.judges.holds().judgeArrival(run.judges.view(), run.files());
+
+    run.write("a.w", Map.of(RecordType.A, fixed(1), RecordType.TXT, TEXT));
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void aLaterTextDoesNotHideTheWildcardFromANewNameThatWasRolledBack() {
+    commit("a.w", fixed(3));
+    rollBack(lastPlan());
+    run.write("a.w", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
+    run.agents.rest();
+    assertThat(run.judges.view().at(name("a.w")).wanted()).isEmpty();
+
+    run.write("a.w", Map.of(RecordType.A, fixed(1), RecordType.TXT, TEXT));
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
   private void letWildcardFailClosed() {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));

@@ -150,7 +150,7 @@ public final class NameOrder {
     boolean hasHidden = false;
     for (DomainName owner : found.keySet()) {
       DomainName top = subtrees.get(owner);
-      if (hasAddress(plan.contents().wanted(owner))
+      if (NewNames.hasAddress(plan.contents().wanted(owner))
           && heldSubtrees.putIfAbsent(top, owner) == null) {
         hasHidden |= attempt.state().zones().enclosing(top).orElseThrow().exists(top);
       }
@@ -173,9 +173,5 @@ public final class NameOrder {
     return Stream.concat(
             wanted.definition().targets().stream(), wanted.contents().aliasTargets().stream())
         .anyMatch(target -> target.isWithin(top));
-  }
-
-  private static boolean hasAddress(Wanted wanted) {
-    return Stream.of(RecordType.A, RecordType.AAAA, RecordType.CNAME).anyMatch(wanted::has);
   }
 }

@@ -185,7 +185,7 @@ public final class LiveWriter {
     Optional<Refusal> invalid =
         contentRules
             .refusal(proposal, needed)
-            .or(() -> rejected.refusal(proposal))
+            .or(() -> rejected.refusal(state, proposal))
             .or(() -> proposals.unchecked(proposal))
             .or(() ->
                 proposals

@@ -9,6 +9,7 @@ import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds the answers that a name changes by beginning to exist.
 public final class NewNames {
@@ -70,6 +71,11 @@ public final class NewNames {
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether a name with these record sets gives its clients an address, or leads them to one.
+  public static boolean hasAddress(Wanted wanted) {
+    return Stream.of(RecordType.A, RecordType.AAAA, RecordType.CNAME).anyMatch(wanted::has);
   }
 
   /// Whether the name exists, and not only because of `plan`.

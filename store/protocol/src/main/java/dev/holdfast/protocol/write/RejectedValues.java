@@ -1,9 +1,11 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
@@ -20,7 +22,9 @@ import java.util.Optional;
 /// writes of one command settle.
 ///
 /// A plan that follows files leaves a rejected record set alone, so that the name's other record
-/// sets go on. Any other plan is refused at that name.
+/// sets go on. Any other plan is refused at that name. So is every plan at a new name below a
+/// wildcard while its addresses are rejected, because the other record sets would hide the
+/// wildcard.
 record RejectedValues(Rejections rejections, Writer writer, long generation) {
 
   /// Takes the rejected values out of what files want, and marks their record sets as changed by
@@ -54,14 +58,44 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
         Optional.of(Provenance.of(plan.origin().files(), files, types, rest.get())));
   }
 
-  Optional<Refusal> refusal(Proposal proposal) {
+  Optional<Refusal> refusal(State state, Proposal proposal) {
     DomainName owner = proposal.update().owner();
     if (rejections.at(owner).isEmpty() || !isPlan()) {
       return Optional.empty();
     }
     return rejections.against(owner, proposal.update().after().live().wanted()).stream()
         .findFirst()
+        .or(() ->
+            addressLeftOut(proposal.update()).filter(_ -> state.has(Feature.REJECTED_ADDRESSES)))
         .map(it -> new Refusal.Rejected(owner, it.type().toString(), it.plan(), it.by().author()));
+  }
+
+  /// The rejected record set without which a plan's new name would leave the clients of a wildcard
+  /// with no address.
+  private Optional<Rejection> addressLeftOut(EndpointUpdate update) {
+    NameState name = update.before();
+    Wanted next = update.after().live().wanted();
+    if (!(writer instanceof Writer.OfPlan it)
+        || !name.wanted().isEmpty()
+        || next.isEmpty()
+        || !it.plan().contents().covers(name.owner())) {
+      return Optional.empty();
+    }
+    Wanted wildcard =
+        NewNames.subtreeOf(name)
+            .flatMap(DomainName::parent)
+            .map(above -> name.zone().orElseThrow().at(above.wildcard()).wanted())
+            .orElse(Wanted.NONE);
+    if (!NewNames.hasAddress(wildcard)) {
+      return Optional.empty();
+    }
+    return rejections.against(name.owner(), it.plan().contents().wanted(name.owner())).stream()
+        .filter(rejection -> NewNames.hasAddress(rejection.value()))
+        .filter(rejection ->
+            !NewNames.hasAddress(next)
+                || wildcard.has(rejection.type())
+                || wildcard.has(RecordType.CNAME))
+        .findFirst();
   }
 
   /// The failover of an earlier release's planner is no edit.
