@@ -21,7 +21,7 @@ public final class DurableIndex implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DurableIndex.class);
 
   /// The pause after each sync. Under load, one sync then covers many entries and leaves the disk
-  /// to the log. An entry that arrives at an idle node is synced at once.
+  /// to the log. [#syncNow] ends the pause when the load ends.
   private static final Duration PACE = Duration.ofMillis(20);
 
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(10);
@@ -33,6 +33,7 @@ public final class DurableIndex implements AutoCloseable {
   private Applied newest;
   private volatile Applied durable;
   private boolean pausing;
+  private long urgent = -1;
   private boolean closed;
   private volatile boolean halted;
 
@@ -64,6 +65,15 @@ public final class DurableIndex implements AutoCloseable {
   synchronized void follow(Applied applied) {
     newest = applied;
     if (!pausing) {
+      notifyAll();
+    }
+  }
+
+  /// Has the applied entry at `index` synced without a pause, because no further entry is coming
+  /// that could share the sync.
+  public synchronized void syncNow(long index) {
+    urgent = index;
+    if (pausing && index > durable.index()) {
       notifyAll();
     }
   }
@@ -109,7 +119,7 @@ public final class DurableIndex implements AutoCloseable {
     pausing = true;
     long until = System.nanoTime() + PACE.toNanos();
     for (long left = PACE.toMillis();
-        !closed && left > 0;
+        !closed && left > 0 && urgent <= durable.index();
         left = Duration.ofNanos(until - System.nanoTime()).toMillis()) {
       wait(left);
     }

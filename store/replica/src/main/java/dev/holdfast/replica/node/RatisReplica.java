@@ -429,6 +429,7 @@ public final class RatisReplica implements Replica {
               data.known(),
               data.copies()::lostNothing,
               consensus,
+              durable::syncNow,
               data.halt());
       SnapshotLeases leases = new SnapshotLeases(System::nanoTime);
       snapshotTaker =

@@ -1,5 +1,7 @@
 package dev.holdfast.replica.ratis;
 
+import java.util.function.LongPredicate;
+import java.util.function.LongConsumer;
 import dev.holdfast.contract.RepeatedWork;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,15 +31,22 @@ import org.apache.ratis.server.leader.LogAppender;
 /// only if the first seems lost. More heartbeats would take the CPU time that a busy machine needs
 /// to answer them.
 ///
-/// When entries follow each other closely, the next entry carries the commit index, and a heartbeat
-/// would only compete with it. The thread then waits a moment before it sends heartbeats.
+/// When a writer sends its next write as soon as it has the reply, the next entry carries the commit
+/// index, and a heartbeat would only compete with it. So a commit is announced at once, unless the
+/// previous commit had a successor within [#MOMENT]. Only the last entry of such a stream is
+/// announced late, and only by that moment.
 final class CommitNotifier implements AutoCloseable {
 
   private static final String KEY = "holdfast.commit-news";
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
-  /// After commits that are closer together than this, the heartbeats wait for this long.
-  private static final Duration CLOSELY = Duration.ofMillis(8);
+  /// The time in which a nearby writer gets its reply and sends the next write.
+  private static final Duration MOMENT = Duration.ofMillis(1);
+
+  /// A healthy follower acknowledges soon after the commit, so the thread looks more often then.
+  private static final Duration SOON = Duration.ofMillis(3);
+
+  private static final Duration EARLY_POLL_INTERVAL = Duration.ofNanos(200_000);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
   /// A follower that takes longer gets the commit index with an ordinary heartbeat.
   private static final Duration GIVE_UP_AFTER = Duration.ofMillis(500);
@@ -54,15 +63,24 @@ final class CommitNotifier implements AutoCloseable {
   private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
   private final Map<RaftPeerId, Heartbeat> sent = new HashMap<>();
   private final Object changed = new Object();
+  private final LongPredicate isLast;
+  private final LongConsumer announced;
   private final Thread notifier;
   private long newest = -1;
 
-  /// Only the notifier thread uses this field.
+  /// Only the notifier thread uses this field and the next.
   private long notified = -1;
+
+  /// Whether the previous commit had a successor within [#MOMENT].
+  private boolean isStream;
 
   private volatile boolean closed;
 
-  CommitNotifier(String node) {
+  /// @param isLast whether the log ends with the entry at an index
+  /// @param announced receives each index that no further entry is expected to follow soon
+  CommitNotifier(String node, LongPredicate isLast, LongConsumer announced) {
+    this.isLast = isLast;
+    this.announced = announced;
     notifier = RepeatedWork.start("announcing commits at " + node, () -> !closed, this::run);
   }
 
@@ -94,15 +112,29 @@ final class CommitNotifier implements AutoCloseable {
   }
 
   private void run() throws InterruptedException {
-    long idleFrom = System.nanoTime();
-    notified = awaitAfter(notified);
-    if (System.nanoTime() - idleFrom < CLOSELY.toNanos()) {
-      Thread.sleep(CLOSELY);
+    long index = notified = awaitAfter(notified);
+    long begun = System.nanoTime();
+    boolean wasStream = isStream;
+    if (wasStream && hasSuccessorAfterMoment(index, begun)) {
+      return;
     }
-    long until = System.nanoTime() + GIVE_UP_AFTER.toNanos();
-    while (!notifyFollowers(notified) && System.nanoTime() < until) {
-      Thread.sleep(POLL_INTERVAL);
+    announced.accept(index);
+    while (isLast.test(index) && !notifyFollowers(index) && !hasPassed(GIVE_UP_AFTER, begun)) {
+      Thread.sleep(hasPassed(SOON, begun) ? POLL_INTERVAL : EARLY_POLL_INTERVAL);
     }
+    isStream =
+        !hasPassed(MOMENT.plus(EARLY_POLL_INTERVAL), begun)
+            && !wasStream
+            && hasSuccessorAfterMoment(index, begun);
+  }
+
+  private boolean hasSuccessorAfterMoment(long index, long begunNanos) throws InterruptedException {
+    Thread.sleep(MOMENT.minusNanos(System.nanoTime() - begunNanos));
+    return !isLast.test(index);
+  }
+
+  private static boolean hasPassed(Duration time, long begunNanos) {
+    return System.nanoTime() - begunNanos >= time.toNanos();
   }
 
   private long awaitAfter(long notified) throws InterruptedException {

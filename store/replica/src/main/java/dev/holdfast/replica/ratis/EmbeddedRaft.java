@@ -1,5 +1,6 @@
 package dev.holdfast.replica.ratis;
 
+import java.util.function.LongConsumer;
 import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.membership.Configuration;
@@ -40,6 +41,7 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final ReplicaConfig config;
   private final NodeDirectory directory;
   private final BooleanSupplier lostNothing;
+  private final LongConsumer quiet;
   private final FatalErrorHandler halt;
   private final RaftGroup group;
   private final RaftThreads threads;
@@ -58,20 +60,23 @@ public final class EmbeddedRaft implements AutoCloseable {
   /// @param known the members this node begins with
   /// @param lostNothing whether this node's directory is known to be complete
   /// @param recorder receives what this node does and agrees to
+  /// @param quiet receives each applied index that no further entry is expected to follow soon
   public EmbeddedRaft(
       ReplicaConfig config,
       NodeDirectory directory,
       Configuration known,
       BooleanSupplier lostNothing,
       ConsensusRecorder recorder,
+      LongConsumer quiet,
       FatalErrorHandler halt) {
+    this.quiet = quiet;
     this.config = config;
     this.directory = directory;
     this.lostNothing = lostNothing;
     this.halt = halt;
     this.group = RaftSettings.group(config.cluster(), config.node(), known);
     this.threads = new RaftThreads(config.node(), halt);
-    this.commits = new CommitNotifier(config.node());
+    this.commits = new CommitNotifier(config.node(), this::isLast, quiet);
     this.portThreads = new RaftPortThreads(config.node());
     this.observer = new ConsensusObserver(config.node(), recorder, commits::lastViews);
     removed.add(known);
@@ -208,10 +213,19 @@ public final class EmbeddedRaft implements AutoCloseable {
   /// unless a later entry on its way to them will.
   public void spreadCommit(long index) {
     observer.applied(index);
-    division
-        .filter(it -> it.getInfo().isLeader())
-        .filter(it -> it.getRaftLog().getNextIndex() == index + 1)
-        .ifPresent(_ -> commits.spread(index));
+    if (!isLast(index)) {
+      return;
+    }
+    if (division.orElseThrow().getInfo().isLeader()) {
+      commits.spread(index);
+    } else {
+      // A heartbeat has committed the entry, so the leader expects no successor.
+      quiet.accept(index);
+    }
+  }
+
+  private boolean isLast(long index) {
+    return division.filter(it -> it.getRaftLog().getNextIndex() == index + 1).isPresent();
   }
 
   /// Deletes the files of the log that a snapshot has replaced. The newest of them are kept up to
