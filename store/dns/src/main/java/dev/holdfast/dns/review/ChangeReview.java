@@ -89,7 +89,7 @@ public final class ChangeReview {
       NameState name = zones.at(owner);
       Wanted old = name.wanted();
       Wanted next = after.at(owner);
-      if (name.zone().isEmpty() || swapsAddresses(old, next) || next.isSameAs(old)) {
+      if (name.zone().isEmpty() || swapsValues(owner, old, next) || next.isSameAs(old)) {
         continue;
       }
       if (old.isEmpty() != next.isEmpty()) {
@@ -115,19 +115,21 @@ public final class ChangeReview {
     }
   }
 
-  /// Whether only the values of plain A and AAAA records differ. That is the most frequent write,
-  /// and no check depends on it.
-  private static boolean swapsAddresses(Wanted old, Wanted next) {
+  /// Whether the change only replaces the values of plain A and AAAA records, or those of TXT
+  /// records by faultless ones. Those are the most frequent writes, and no other check depends on
+  /// such values.
+  private static boolean swapsValues(DomainName owner, Wanted old, Wanted next) {
     if (!old.definition().isEmpty()
         || !next.definition().isEmpty()
-        || old.contents().size() != next.contents().size()) {
+        || !old.contents().hasSameTypesAs(next.contents())) {
       return false;
     }
     for (RecordSet set : next.contents()) {
-      Optional<RecordSet> was = old.contents().find(set.type());
-      if (was.isEmpty()
-          || set.hasVariants()
-          || !(set.type().isAddress() || set.equals(was.get()))) {
+      boolean isHarmless =
+          set.type().isAddress()
+              || (set.type().equals(RecordType.TXT) && TextChecks.pass(owner, set))
+              || set.equals(old.contents().find(set.type()).orElseThrow());
+      if (!isHarmless || set.hasVariants()) {
         return false;
       }
     }

@@ -10,6 +10,8 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -35,6 +37,12 @@ public final class TextChecks {
   private static final String ESCAPED = "0123456789\"\\;() \t";
 
   private TextChecks() {}
+
+  static boolean pass(DomainName owner, RecordSet set) {
+    List<Warning> found = new ArrayList<>();
+    check(owner, set, found::add);
+    return found.isEmpty();
+  }
 
   static void check(DomainName owner, RecordSet set, Consumer<Warning> warnings) {
     int policies = 0;

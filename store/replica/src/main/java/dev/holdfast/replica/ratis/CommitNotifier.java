@@ -1,13 +1,13 @@
 package dev.holdfast.replica.ratis;
 
-import java.util.function.LongPredicate;
-import java.util.function.LongConsumer;
 import dev.holdfast.contract.RepeatedWork;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -31,10 +31,10 @@ import org.apache.ratis.server.leader.LogAppender;
 /// only if the first seems lost. More heartbeats would take the CPU time that a busy machine needs
 /// to answer them.
 ///
-/// When a writer sends its next write as soon as it has the reply, the next entry carries the commit
-/// index, and a heartbeat would only compete with it. So a commit is announced at once, unless the
-/// previous commit had a successor within [#MOMENT]. Only the last entry of such a stream is
-/// announced late, and only by that moment.
+/// When a writer sends its next write as soon as it has the reply, the next entry carries the
+/// commit index, and a heartbeat would only compete with it. So a commit is announced at once,
+/// unless the previous commit had a successor within [#MOMENT]. Only the last entry of such a
+/// stream is announced late, and only by that moment.
 final class CommitNotifier implements AutoCloseable {
 
   private static final String KEY = "holdfast.commit-news";

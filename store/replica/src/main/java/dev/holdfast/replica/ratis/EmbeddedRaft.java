@@ -1,6 +1,5 @@
 package dev.holdfast.replica.ratis;
 
-import java.util.function.LongConsumer;
 import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.membership.Configuration;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;

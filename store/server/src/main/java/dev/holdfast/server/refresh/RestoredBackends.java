@@ -54,10 +54,14 @@ public final class RestoredBackends {
   /// @param after the state after the command, or a later one
   public static List<String> warnings(
       Command command, Outcome outcome, State after, String caller) {
+    List<DomainName> restored = restored(command, outcome, after);
+    if (restored.isEmpty()) {
+      return List.of();
+    }
     var conditions = Conditions.reader(after, after.clock());
     Map<Problem, Map<String, List<DomainName>>> found = new EnumMap<>(Problem.class);
     for (DomainName owner :
-        restored(command, outcome, after)
+        restored.stream()
             .filter(it -> Permissions.mayRead(after, caller, new Area.Name(it)))
             .toList()) {
       for (NameCondition.Value value :
@@ -74,21 +78,25 @@ public final class RestoredBackends {
     return found.entrySet().stream().map(it -> sentence(it.getKey(), it.getValue())).toList();
   }
 
-  private static Stream<DomainName> restored(Command command, Outcome outcome, State after) {
+  private static List<DomainName> restored(Command command, Outcome outcome, State after) {
     if (command instanceof Command.RollBack back && outcome instanceof Outcome.RolledBack done) {
       return switch (back.selection()) {
         case Command.Selection.Endpoints(var names) ->
             names.stream()
-                .filter(owner -> after.zones().at(owner).generation() == done.generation());
+                .filter(owner -> after.zones().at(owner).generation() == done.generation())
+                .toList();
         case Command.Selection.LiveFrom _ ->
-            after.zones().all().stream().flatMap(zone -> editedBy(done.generation(), zone));
+            after.zones().all().stream()
+                .flatMap(zone -> editedBy(done.generation(), zone))
+                .toList();
       };
     }
     return command instanceof Command.AbortRollOut abort
             && outcome instanceof Outcome.RollOutMoved done
         ? after.zones().find(abort.zone()).stream()
             .flatMap(zone -> editedBy(done.generation(), zone))
-        : Stream.empty();
+            .toList()
+        : List.of();
   }
 
   private static Stream<DomainName> editedBy(long generation, Zone zone) {
