@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.cluster;
 
+import dev.holdfast.process.ArgumentFiles;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
 import dev.holdfast.record.Digest;
@@ -111,7 +112,7 @@ public final class NodeProcess {
       throw new ClusterException("node %s is already running".formatted(id));
     }
     try {
-      process = Program.of(command).logTo(logFile()).start();
+      process = Program.of(command).withVariables(ArgumentFiles.nodeVariables()).logTo(logFile()).start();
       isExitExpected = false;
     } catch (IOException problem) {
       throw new ClusterException("cannot start node " + id, problem);

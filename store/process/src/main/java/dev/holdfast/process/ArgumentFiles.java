@@ -1,5 +1,6 @@
 package dev.holdfast.process;
 
+import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,13 @@ public enum ArgumentFiles {
     String names = System.getProperty("holdfast.%s.jvm".formatted(name().toLowerCase(Locale.ROOT)));
     return Optional.ofNullable(names)
         .map(all -> Stream.of(all.strip().split(" +")).map(ArgumentFiles::option).toList());
+  }
+
+  /// The environment variables that the launcher sets for a node, if it has started this JVM as a
+  /// node or a benchmark.
+  public static Map<String, String> nodeVariables() {
+    String arenas = System.getProperty("holdfast.node.arenas");
+    return arenas == null ? Map.of() : Map.of("MALLOC_ARENA_MAX", arenas);
   }
 
   private static String option(String name) {
