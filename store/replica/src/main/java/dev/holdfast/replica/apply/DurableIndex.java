@@ -26,6 +26,7 @@ public final class DurableIndex implements AutoCloseable {
 
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(10);
 
+  private final Duration pace;
   private final AppliedMark mark;
   private final LongConsumer synced;
   private final FatalErrorHandler halt;
@@ -41,6 +42,17 @@ public final class DurableIndex implements AutoCloseable {
   /// @param synced receives each synced index, just before its state is published
   public DurableIndex(
       String node, AppliedMark mark, Applied start, LongConsumer synced, FatalErrorHandler halt) {
+    this(node, mark, start, synced, halt, PACE);
+  }
+
+  DurableIndex(
+      String node,
+      AppliedMark mark,
+      Applied start,
+      LongConsumer synced,
+      FatalErrorHandler halt,
+      Duration pace) {
+    this.pace = pace;
     this.mark = mark;
     this.synced = synced;
     this.halt = halt;
@@ -117,8 +129,8 @@ public final class DurableIndex implements AutoCloseable {
 
   private synchronized void pause() throws InterruptedException {
     pausing = true;
-    long until = System.nanoTime() + PACE.toNanos();
-    for (long left = PACE.toMillis();
+    long until = System.nanoTime() + pace.toNanos();
+    for (long left = pace.toMillis();
         !closed && left > 0 && urgent <= durable.index();
         left = Duration.ofNanos(until - System.nanoTime()).toMillis()) {
       wait(left);

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +127,28 @@ class DurableIndexTest {
       durable.follow(new Applied(4, State.EMPTY));
       assertThat(halted.await(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(durable.applied()).isEqualTo(START);
+    }
+  }
+
+  @Test
+  void thePauseAfterASyncEndsWhenNoFurtherEntryIsComing() throws Exception {
+    try (DurableIndex durable =
+        new DurableIndex("a", mark, START, _ -> {}, DurableIndexTest::noHalt, Duration.ofDays(1))) {
+      durable.begin();
+      apply(durable, 4);
+      await(durable, 4);
+      for (long index = 6; index < 20; index += 2) {
+        apply(durable, index - 1);
+        durable.syncNow(index - 2);
+        Thread.sleep(2);
+        apply(durable, index);
+        assertThat(durable.applied().index()).isEqualTo(index - 2);
+
+        durable.syncNow(index);
+
+        await(durable, index);
+        assertThat(onDisk()).contains(index);
+      }
     }
   }
 
