@@ -112,7 +112,8 @@ public final class NodeProcess {
       throw new ClusterException("node %s is already running".formatted(id));
     }
     try {
-      process = Program.of(command).withVariables(ArgumentFiles.nodeVariables()).logTo(logFile()).start();
+      process =
+          Program.of(command).withVariables(ArgumentFiles.nodeVariables()).logTo(logFile()).start();
       isExitExpected = false;
     } catch (IOException problem) {
       throw new ClusterException("cannot start node " + id, problem);

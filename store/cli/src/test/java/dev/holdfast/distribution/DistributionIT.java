@@ -272,6 +272,15 @@ class DistributionIT {
   }
 
   @Test
+  void aBenchmarkLearnsTheMallocArenasOfANode() throws Exception {
+    var listing =
+        Script.at(launcher)
+            .with("HOLDFAST_JAVA_OPTIONS", "-XshowSettings:properties --dry-run")
+            .with("MALLOC_ARENA_MAX", "7");
+    assertThat(listing.run("bench", "against-etcd").err()).contains("holdfast.node.arenas = 7");
+  }
+
+  @Test
   void saysWhyZ3CannotBeLoaded() throws Exception {
     var platform =
         Script.at(launcher)

@@ -1,9 +1,9 @@
 package dev.holdfast.process;
 
-import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
