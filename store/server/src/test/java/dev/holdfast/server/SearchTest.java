@@ -219,6 +219,42 @@ class SearchTest {
     assertThat(pages(inZone(), expired)).noneMatch(ListRecordSetsResponse::getPartial);
   }
 
+  @Test
+  void aSearchByNameFindsEachNameOnceWhereZonesInterleave() throws Exception {
+    Planner child = new Planner(ONE.node(), planner.name("n200"));
+    for (Planner zone : List.of(planner, child)) {
+      zone.importZone(
+          IntStream.range(0, 400)
+              .filter(i -> i != 200)
+              .mapToObj(i -> address(zone.name("n%03d".formatted(i)), "192.0.2.1"))
+              .toArray(PlannedEndpoint[]::new));
+    }
+    ScanLimit expired = CallDeadline.within(-1).call(ScanLimit::ofThisCall);
+    var all = ListRecordSetsRequest.newBuilder();
+    all.getSelectionBuilder().setUnder(planner.zone());
+    List<String> everyName = names(pages(all.clone(), expired));
+
+    for (String part : List.of("n199", "n201", "n399", "77")) {
+      var search = all.clone();
+      search.getSelectionBuilder().setNamePart(part);
+      search.getPageBuilder().setPageSize(1);
+      List<ListRecordSetsResponse> pages = pages(search, expired);
+
+      assertThat(names(pages))
+          .isNotEmpty()
+          .isEqualTo(everyName.stream().filter(it -> it.contains(part)).toList());
+      assertThat(pages.stream().mapToLong(ListRecordSetsResponse::getExaminedCount).sum())
+          .isEqualTo(everyName.size());
+    }
+  }
+
+  private static List<String> names(List<ListRecordSetsResponse> pages) {
+    return pages.stream()
+        .flatMap(page -> page.getEndpointsList().stream())
+        .map(LiveEndpoint::getName)
+        .toList();
+  }
+
   private static List<ListRecordSetsResponse> pages(
       ListRecordSetsRequest.Builder request, ScanLimit limit) {
     State state = ONE.replica().applied().state();

@@ -5,6 +5,7 @@ import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.call.WaitLimit;
 import io.grpc.Deadline;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Ends a page whose filter has left out entries for too long, so that the client gets a token to
 /// continue instead of a timeout.
@@ -29,8 +30,9 @@ public interface ScanLimit {
     SerialExecutor.pass();
     long nanos = Math.min(Limits.SCAN_TIME.toNanos(), WaitLimit.ofThisCall().left().toNanos() / 2);
     Deadline deadline = Deadline.after(nanos, TimeUnit.NANOSECONDS);
+    AtomicLong before = new AtomicLong();
     return skipped -> {
-      if (skipped % CHECK_INTERVAL != 0) {
+      if (skipped / CHECK_INTERVAL <= before.getAndSet(skipped) / CHECK_INTERVAL) {
         return false;
       }
       Thread.yield();

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 /// zones; the outer zone's comes first.
 final class EndpointListing implements Iterator<EndpointListing.Entry> {
 
+  /// The most names that are passed over between two entries.
+  private static final int MAX_PASSED = 63;
+
   /// One endpoint and the zone it lies in.
   record Entry(DomainName zone, DomainName owner, Endpoint endpoint) {
 
@@ -70,6 +73,7 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
   private final Iterator<Zone> laterZones;
 
   private Optional<Zone> nextZone;
+  private long passed;
 
   private EndpointListing(State state, EndpointSelection selected, Optional<Place> after) {
     this.selected = selected;
@@ -79,8 +83,8 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
     openZones();
   }
 
-  /// The listing ignores the selection's prefix and part of a name. Its caller compares them, and
-  /// so can stop in a long run of names that do not match.
+  /// The listing passes over most names that lack the selection's prefix or part. It returns some
+  /// of them, so that its caller can stop in a long run of names that do not match.
   ///
   /// @param after the position to continue after; absent for the first page
   static EndpointListing of(State state, EndpointSelection selected, Optional<Place> after) {
@@ -133,9 +137,11 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
     }
     var endpoints =
         start.isPresent() ? zone.endpoints().tailMap(start.get(), inclusive) : zone.endpoints();
-    return endpoints.entrySet().stream()
-        .takeWhile(entry -> selected.under().map(entry.getKey()::isWithin).orElse(true))
-        .iterator();
+    return selected
+        .under()
+        .map(top ->
+            endpoints.entrySet().stream().takeWhile(it -> it.getKey().isWithin(top)).iterator())
+        .orElseGet(endpoints.entrySet()::iterator);
   }
 
   /// Looks up each of a few names, which is cheaper than scanning the zone.
@@ -160,8 +166,36 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
     if (source == null) {
       throw new NoSuchElementException("the listing is at its end");
     }
-    Source.of(source.zone(), source.rest()).ifPresent(sources::add);
+    Entry entry = advance(source);
     openZones();
-    return source.head();
+    return entry;
+  }
+
+  /// Returns the head of `source`, or a later entry if those before it lack the sought name. The
+  /// queue of zones would cost several times as much as the comparison of a name.
+  private Entry advance(Source source) {
+    DomainName owner = source.head().owner();
+    Endpoint endpoint = source.head().endpoint();
+    for (int run = 0; source.rest().hasNext(); run++, passed++) {
+      Map.Entry<DomainName, Endpoint> next = source.rest().next();
+      if (run == MAX_PASSED || selected.hasName(owner) || !precedesOtherZones(next.getKey())) {
+        Entry head = new Entry(source.zone(), next.getKey(), next.getValue());
+        sources.add(new Source(head, source.zone(), source.rest()));
+        break;
+      }
+      owner = next.getKey();
+      endpoint = next.getValue();
+    }
+    return new Entry(source.zone(), owner, endpoint);
+  }
+
+  private boolean precedesOtherZones(DomainName owner) {
+    return (sources.isEmpty() || owner.compareTo(sources.peek().head().owner()) < 0)
+        && (nextZone.isEmpty() || owner.compareTo(nextZone.get().name()) < 0);
+  }
+
+  /// The number of names that the listing has passed over without returning them.
+  long passed() {
+    return passed;
   }
 }

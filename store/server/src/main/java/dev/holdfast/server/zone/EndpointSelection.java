@@ -74,7 +74,10 @@ record EndpointSelection(
     return zone.map(apex::equals).orElse(true)
         && under.map(owner::isWithin).orElse(true)
         && (names.isEmpty() || names.contains(owner))
-        && owner.beginsWith(namePrefix)
-        && namePart.test(owner);
+        && hasName(owner);
+  }
+
+  boolean hasName(DomainName owner) {
+    return owner.beginsWith(namePrefix) && namePart.test(owner);
   }
 }

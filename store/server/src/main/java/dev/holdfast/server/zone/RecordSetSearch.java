@@ -70,18 +70,19 @@ public final class RecordSetSearch {
               .ifPresent(it -> found.setCondition(ConditionMessages.condition(name, it)));
           return found;
         };
+    var listing = EndpointListing.of(state, selected.checkedAgainst(state), after);
     var filled =
         page.fill(
-            EndpointListing.of(state, selected.checkedAgainst(state), after),
+            listing,
             entry -> entry.place().toString(),
             entry -> row(entry, details),
-            limit);
+            skipped -> limit.isReachedAfter(skipped + listing.passed()));
     ListRecordSetsResponse.Builder response = ListRecordSetsResponse.newBuilder();
     filled.messages().forEach(response::mergeFrom);
     return response
         .setNextPageToken(filled.nextToken())
         .setPartial(filled.isPartial())
-        .setExaminedCount(filled.examined());
+        .setExaminedCount(filled.examined() + listing.passed());
   }
 
   /// The part of the response for one name, or empty if the name does not match.
