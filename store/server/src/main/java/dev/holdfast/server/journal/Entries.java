@@ -52,6 +52,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,15 +86,6 @@ public final class Entries {
                   it.live().contents(), it.live().contents().letters(), it.live().definition()))
           .orElse(NONE);
     }
-
-    NameContents message() {
-      NameContents.Builder message = NameContents.newBuilder();
-      message.addAllRecordSets(RecordSetMessages.messages(records));
-      return (definition.isEmpty()
-              ? message
-              : message.setDefinition(DefinitionMessages.message(definition)))
-          .build();
-    }
   }
 
   /// What names have in common if they change alike.
@@ -106,6 +98,11 @@ public final class Entries {
   private final Map<Alike, JournalChange.Builder> changes = new LinkedHashMap<>();
   private final Map<String, NameMention.Builder> mentions = new LinkedHashMap<>();
   private final List<SoaChange> soas = new ArrayList<>();
+
+  /// A failover leaves definitions as they are, and many names may share one. Its message is built
+  /// once for a line.
+  private final Map<Definition, dev.holdfast.v1.Definition> definitions = new IdentityHashMap<>();
+
   private int names;
   private int bytes;
 
@@ -198,6 +195,7 @@ public final class Entries {
       changes.clear();
       mentions.clear();
       soas.clear();
+      definitions.clear();
       names = 0;
       bytes = 0;
     }
@@ -290,8 +288,8 @@ public final class Entries {
   private JournalChange.Builder change(Alike alike, Changed example) {
     JournalChange.Builder message =
         JournalChange.newBuilder()
-            .setBefore(alike.before().message())
-            .setAfter(alike.after().message());
+            .setBefore(message(alike.before()))
+            .setAfter(message(alike.after()));
     bytes += message.getBefore().getSerializedSize() + message.getAfter().getSerializedSize();
     alike
         .change()
@@ -314,6 +312,16 @@ public final class Entries {
                               .setProblem(problem))));
     }
     return message;
+  }
+
+  private NameContents message(Contents contents) {
+    NameContents.Builder message =
+        NameContents.newBuilder().addAllRecordSets(RecordSetMessages.messages(contents.records()));
+    if (!contents.definition().isEmpty()) {
+      message.setDefinition(
+          definitions.computeIfAbsent(contents.definition(), DefinitionMessages::message));
+    }
+    return message.build();
   }
 
   private Optional<String> problem(HealthCheck check, DomainName name) {

@@ -1,12 +1,15 @@
 package dev.holdfast.server.journal;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.v1.Definition;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
@@ -15,6 +18,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,6 +40,12 @@ final class JsonLines {
   private Instant lastTime = Instant.EPOCH;
 
   private String lastTimeText = lastTime.toString();
+
+  /// A part of [#bytes].
+  private record Printed(int from, int length) {}
+
+  /// The definitions that the current line has already, by their binary form.
+  private final Map<ByteString, Printed> definitions = new HashMap<>();
 
   /// What is needed to print a field, looked up once.
   private static final class Field {
@@ -60,6 +70,7 @@ final class JsonLines {
 
   void add(Message message) throws IOException {
     byte[] wire = message.toByteArray();
+    definitions.clear();
     object(message.getDescriptorForType(), wire, CodedInputStream.newInstance(wire));
     put('\n');
   }
@@ -170,10 +181,27 @@ final class JsonLines {
     } else if (field.descriptor.getMessageType().equals(Timestamp.getDescriptor())) {
       Timestamp time = Timestamp.parseFrom(in);
       time(TimeMessages.instant(time));
+    } else if (field.descriptor.getMessageType().equals(Definition.getDescriptor())) {
+      definition(wire, in);
     } else {
       object(field.descriptor.getMessageType(), wire, in);
     }
     in.popLimit(outer);
+  }
+
+  /// The line of a failover has each definition at least twice, so a repetition is copied.
+  private void definition(byte[] wire, CodedInputStream in) throws IOException {
+    ByteString binary =
+        UnsafeByteOperations.unsafeWrap(wire, in.getTotalBytesRead(), in.getBytesUntilLimit());
+    Printed known = definitions.get(binary);
+    if (known == null) {
+      int from = size;
+      object(Definition.getDescriptor(), wire, in);
+      definitions.put(binary, new Printed(from, size - from));
+    } else {
+      in.skipRawBytes(binary.size());
+      put(bytes, known.from(), known.length());
+    }
   }
 
   private void scalar(Field field, byte[] wire, CodedInputStream in) throws IOException {
