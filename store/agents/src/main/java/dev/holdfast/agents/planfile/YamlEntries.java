@@ -1,18 +1,14 @@
 package dev.holdfast.agents.planfile;
 
 import dev.holdfast.agents.planfile.contents.PlannedEntry;
-import dev.holdfast.agents.planfile.layout.OctodnsConfiguration;
 import dev.holdfast.agents.planfile.record.YamlEntryReader;
 import dev.holdfast.agents.planfile.yaml.YamlProblem;
-import dev.holdfast.agents.planfile.yaml.YamlReader;
-import dev.holdfast.agents.planfile.yaml.YamlTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The entries of a YAML plan file. A few entries are parsed at a time, so the whole file is never
-/// in memory, and an entry whose text has not changed is not parsed again.
+/// in memory, and an entry whose text has not changed is not parsed again. Several threads parse a
+/// long run of new entries.
 ///
 /// An entry begins at each line that starts with a name without indentation, or with `? ` and the
 /// name, as in dumps of octoDNS. A file in any other style, or with includes or aliases between its
@@ -69,7 +66,9 @@ final class YamlEntries {
   static YamlEntries read(Reader in, YamlEntryReader reader, YamlEntries before)
       throws IOException, IrregularException {
     YamlEntries entries = new YamlEntries();
-    entries.new Parser(reader, before).read(new BufferedReader(in));
+    try (var batches = new YamlBatches(reader)) {
+      entries.new Parser(batches, before).read(new BufferedReader(in));
+    }
     return entries;
   }
 
@@ -102,7 +101,7 @@ final class YamlEntries {
 
   private final class Parser {
 
-    private final YamlEntryReader reader;
+    private final YamlBatches batches;
     private final YamlEntries before;
 
     /// The entries that wait to be parsed, and from `start` on the current one.
@@ -120,13 +119,13 @@ final class YamlEntries {
     /// The index of the first previous entry that has not been found again.
     private int next;
 
-    Parser(YamlEntryReader reader, YamlEntries before) {
-      this.reader = reader;
+    Parser(YamlBatches batches, YamlEntries before) {
+      this.batches = batches;
       this.before = before;
     }
 
     void read(BufferedReader in) throws IOException, IrregularException {
-      for (String read = in.readLine(); read != null; read = in.readLine()) {
+      for (String read = nextLine(in); read != null; read = nextLine(in)) {
         line++;
         if (begins(read)) {
           finish();
@@ -141,9 +140,18 @@ final class YamlEntries {
       removed.addAll(before.entries.subList(next, before.entries.size()));
     }
 
+    private String nextLine(BufferedReader in) throws IOException, IrregularException {
+      try {
+        return in.readLine();
+      } catch (IOException failure) {
+        takeParsed();
+        throw failure;
+      }
+    }
+
     /// Whether `line` begins an entry. YAML permits the items of a list under a name without
     /// indentation, so a line that starts with a dash continues the entry.
-    private boolean begins(String line) throws IrregularException {
+    private boolean begins(String line) throws IOException, IrregularException {
       if (line.isEmpty() || line.charAt(0) == '#') {
         return false;
       }
@@ -161,6 +169,7 @@ final class YamlEntries {
           && first != '_'
           && first != '\''
           && first != '"') {
+        takeParsed();
         throw new IrregularException(Optional.empty());
       }
       return true;
@@ -185,7 +194,10 @@ final class YamlEntries {
         waitingHashes.add(hash);
         start = text.length();
         if (start >= BATCH_CHARACTERS) {
-          parseWaiting();
+          batches.begin(nextBatch());
+          while (batches.isFull()) {
+            take(batches.next());
+          }
         }
       }
     }
@@ -202,43 +214,43 @@ final class YamlEntries {
 
     /// Parses the waiting entries, and drops all text.
     private void parseWaiting() throws IOException, IrregularException {
-      if (!waitingHashes.isEmpty()) {
-        if (!(document() instanceof YamlTree.Mapping batch)
-            || batch.entries().size() != waitingHashes.size()
-            || OctodnsConfiguration.is(batch)) {
-          throw new IrregularException(Optional.empty());
-        }
-        Iterator<Long> hash = waitingHashes.iterator();
-        for (Map.Entry<String, YamlTree> entry : batch.entries().entrySet()) {
-          take(entry.getKey(), entry.getValue(), hash.next());
-        }
+      takeParsed();
+      if (waitingHashes.isEmpty()) {
+        text.setLength(0);
+      } else {
+        take(batches.parse(nextBatch()));
       }
+    }
+
+    private YamlBatches.Batch nextBatch() {
+      var batch =
+          new YamlBatches.Batch(
+              text.substring(0, start), firstWaitingLine, List.copyOf(waitingHashes));
       waitingHashes.clear();
       text.setLength(0);
       start = 0;
+      return batch;
     }
 
-    private void take(String name, YamlTree tree, long hash) throws IrregularException {
-      if (!names.add(name)) {
-        throw new IrregularException(Optional.empty());
-      }
-      try {
-        PlannedEntry read = reader.read(name, tree);
-        add(hash, read);
-        added.add(read);
-      } catch (YamlProblem problem) {
-        problems.put(name, problem);
+    /// Waits for all batches that have begun. Their errors come before those of later lines.
+    private void takeParsed() throws IOException, IrregularException {
+      while (batches.hasNext()) {
+        take(batches.next());
       }
     }
 
-    private YamlTree document() throws IOException, IrregularException {
-      try {
-        return YamlReader.readEntries(text.substring(0, start), firstWaitingLine - 1)
-            .orElseThrow(() -> new IrregularException(Optional.empty()));
-      } catch (YamlProblem problem) {
-        throw new IrregularException(Optional.of(problem));
-      } catch (YamlReader.NeedsWholeFileException _) {
-        throw new IrregularException(Optional.empty());
+    private void take(List<YamlBatches.Result> results) throws IrregularException {
+      for (YamlBatches.Result result : results) {
+        if (!names.add(result.name())) {
+          throw new IrregularException(Optional.empty());
+        }
+        switch (result) {
+          case YamlBatches.Valid valid -> {
+            add(valid.hash(), valid.entry());
+            added.add(valid.entry());
+          }
+          case YamlBatches.Invalid invalid -> problems.put(invalid.name(), invalid.problem());
+        }
       }
     }
   }

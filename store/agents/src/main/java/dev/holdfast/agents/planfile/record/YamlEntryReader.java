@@ -46,6 +46,11 @@ public final class YamlEntryReader {
     this.end = zone.isRoot() ? "." : "." + zone;
   }
 
+  /// A reader of the same file for another thread.
+  public YamlEntryReader copy() {
+    return new YamlEntryReader(file, zone, options);
+  }
+
   /// @throws YamlProblem if the entry is invalid or not supported
   public PlannedEntry read(String name, YamlTree tree) {
     List<PlanProblem> found = new ArrayList<>(0);
