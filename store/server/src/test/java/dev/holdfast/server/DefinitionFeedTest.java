@@ -116,6 +116,26 @@ class DefinitionFeedTest {
   }
 
   @Test
+  void aDefinitionIsNotSentAgainWhenItsPlanGoesLive() {
+    store.enact(List.of(PooledNames.pooled("edited.example.", "192.0.2.1")));
+    long plan =
+        store.seal(
+            List.of(
+                PooledNames.pooled("edited.example.", "192.0.2.1", "192.0.2.2"),
+                PooledNames.pooled("new.example.", "192.0.2.1")));
+    Reader reader = new Reader();
+    reader.readAll();
+
+    store.apply(
+        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+
+    assertThat(reader.readPage().names())
+        .extracting(DefinitionFeed.Defined::owner)
+        .containsExactly(DomainName.of("edited.example."));
+    assertThat(reader.known).isEqualTo(new Reader().readAll());
+  }
+
+  @Test
   void aListStartsAgainIfTheRoleWasMissingInItsMiddle() {
     sealAliases(8_000);
     Reader reader = new Reader();

@@ -204,19 +204,15 @@ public final class DefinitionFeed {
 
     List<Defined> next(State state) {
       position = UUID.randomUUID().toString();
-      List<Plan.Sealed> plans =
-          seen.plans().sealedNewestFirst().stream()
-              .filter(plan -> !plan.contents().intents().isEmpty())
-              .toList();
+      Function<DomainName, Defined> current = definedIn(seen);
       boolean plansEverywhere = mayPlan(seen, Area.store()) && mayPlan(state, Area.store());
       Set<Definition> counted = Collections.newSetFromMap(new IdentityHashMap<>());
       List<Defined> names = new ArrayList<>();
-      LiveDefinition inherited = new LiveDefinition(seen);
       long bytes = 0;
       while (bytes < PAGE_BYTES && !unsent.isEmpty()) {
         DomainName owner = unsent.removeFirst();
         if (plansEverywhere || maySend(state, new Area.Name(owner))) {
-          Defined name = defined(owner, plans, inherited);
+          Defined name = current.apply(owner);
           names.add(name);
           bytes += owner.wireLength();
           for (Definition definition : name.definitions()) {
@@ -240,8 +236,17 @@ public final class DefinitionFeed {
       return Permissions.judge(state, caller, Role.PLANNER, area).isEmpty();
     }
 
-    private Defined defined(DomainName owner, List<Plan.Sealed> plans, LiveDefinition inherited) {
-      NameState name = seen.zones().at(owner);
+    private Function<DomainName, Defined> definedIn(State state) {
+      List<Plan.Sealed> plans =
+          state.plans().sealedNewestFirst().stream()
+              .filter(plan -> !plan.contents().intents().isEmpty())
+              .toList();
+      LiveDefinition inherited = new LiveDefinition(state);
+      return owner -> defined(owner, state.zones().at(owner), plans, inherited);
+    }
+
+    private Defined defined(
+        DomainName owner, NameState name, List<Plan.Sealed> plans, LiveDefinition inherited) {
       List<Definition> all = new ArrayList<>(List.of(name.definition(), inherited.onTrial(name)));
       Optional.ofNullable(copies(name.zone()).get(owner))
           .ifPresent(copy -> all.add(copy.definition()));
@@ -272,7 +277,23 @@ public final class DefinitionFeed {
       StateDelta delta = StateDelta.between(seen, state);
       seen = state;
       delta.changes().forEach(change -> follow(change, delta.before()));
+      if (!unsent.isEmpty() && !delta.before().plans().sealedNewestFirst().isEmpty()) {
+        dropKnown(delta.before());
+      }
       unsent.addAll(targets.moveTo(delta.zones()));
+    }
+
+    /// The planner has got a definition while its plan waited, and does not need it again when the
+    /// plan goes live. A name with targets is always sent, because its list depends on other names.
+    private void dropKnown(State before) {
+      Function<DomainName, Defined> known = definedIn(before);
+      Function<DomainName, Defined> current = definedIn(seen);
+      unsent.removeIf(owner -> {
+        Defined sent = known.apply(owner);
+        return sent.definitions().size() == 1
+            && !sent.definitions().getFirst().hasTargets()
+            && sent.equals(current.apply(owner));
+      });
     }
 
     private void follow(StateChange change, State before) {
