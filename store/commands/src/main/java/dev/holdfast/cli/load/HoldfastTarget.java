@@ -53,22 +53,26 @@ public final class HoldfastTarget implements Target {
   @Override
   public void prepare(Values values, int keys) {
     HoldfastClient client = clients.getFirst();
-    if (client.zones().find(ZONE).isEmpty()) {
-      client
-          .zones()
-          .create(
-              CreateZoneRequest.newBuilder()
-                  .setName(ZONE)
-                  .setSoa(SOA)
-                  .addApex(NAME_SERVER)
-                  .build());
-    }
+    createIfMissing(client, ZONE);
     for (int from = 0; from < keys; from += SETS_PER_REQUEST) {
       PutRecordSetsRequest.Builder request = PutRecordSetsRequest.newBuilder();
       for (int key = from; key < Math.min(keys, from + SETS_PER_REQUEST); key++) {
         request.addRecordSets(set(key, values.of(key)));
       }
       client.recordSets().put(request.build());
+    }
+  }
+
+  public static void createIfMissing(HoldfastClient client, String zone) {
+    if (client.zones().find(zone).isEmpty()) {
+      client
+          .zones()
+          .create(
+              CreateZoneRequest.newBuilder()
+                  .setName(zone)
+                  .setSoa(SOA)
+                  .addApex(NAME_SERVER)
+                  .build());
     }
   }
 

@@ -85,8 +85,7 @@ public final class WarmUpRun {
       String server = "127.0.0.1:" + ports.getFirst();
       play(directory, server);
       if (load.isPresent()) {
-        putUnderLoad(
-            List.of(server), credentials(directory, LocalCertificates.OPERATOR), load.get());
+        putUnderLoad(directory, server, load.get());
       }
       nodes.finish();
     }
@@ -206,11 +205,13 @@ public final class WarmUpRun {
 
   /// Puts load on the nodes, so that the JVM also records which code runs most often. Nodes that
   /// use the resulting cache compile that code at once.
-  private static void putUnderLoad(List<String> servers, Credentials credentials, Duration time)
-      throws InterruptedException {
+  private static void putUnderLoad(Path directory, String server, Duration time)
+      throws IOException, InterruptedException {
+    Credentials credentials = credentials(directory, LocalCertificates.OPERATOR);
     HoldfastClient client =
         HoldfastClient.connect(
-            servers, ClientOptions.DEFAULT.withCaller("drill").withCredentials(credentials));
+            List.of(server),
+            ClientOptions.DEFAULT.withCaller("drill").withCredentials(credentials));
     LoadOptions load = LoadOptions.DEFAULT.withMix(MIX).lasting(Duration.ZERO, time.dividedBy(2));
     try (Target target = new HoldfastTarget(List.of(client))) {
       target.prepare(new Values(load.valueBytes()), load.keys());
@@ -223,6 +224,7 @@ public final class WarmUpRun {
         publisher.publish(load.keys(), version);
         publisher.cleanUp();
       }
+      WarmUpPools.run(client, Files.createDirectory(directory.resolve("pools")), time);
     }
   }
 }
