@@ -164,6 +164,15 @@ final class Commands {
             selection, new Command.Destination.Previous(), List.of(), freezes, type));
   }
 
+  /// A plan waits at a new name whose addresses are rejected, so its rollout does not end until an
+  /// operator decides about them.
+  void giveBackRejectedAddresses(PlanFiles files) {
+    List<DomainName> names = judges.holds().waitingForAddresses(judges.view(), files);
+    if (!names.isEmpty()) {
+      send(new Command.GiveBack(names));
+    }
+  }
+
   /// Ends the freezes of single names, including those of rollbacks.
   void unfreezeNames() {
     store

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,10 +100,22 @@ final class HoldJudge {
     }
   }
 
+  /// The new names that have record sets which nobody has undone, and which wait nevertheless.
+  List<DomainName> waitingForAddresses(View view, PlanFiles files) {
+    return view.names().values().stream()
+        .filter(name ->
+            waitsForAddress(name, files)
+                && files.differences(name).stream()
+                    .anyMatch(type -> !mayHold(new Slot(name.owner(), type), files)))
+        .map(View.Name::owner)
+        .toList();
+  }
+
   /// The other record sets of a new name must not hide the wildcard while an address is held.
   private boolean waitsForAddress(View.Name name, PlanFiles files) {
     return name.wanted().isEmpty()
         && Catalogue.isBelowWildcard(name.owner())
+        && files.entries().containsKey(name.owner())
         && Catalogue.FAMILIES.stream()
             .map(family -> new Slot(name.owner(), family))
             .anyMatch(slot -> slot.in(files).isPresent() && mayHold(slot, files));

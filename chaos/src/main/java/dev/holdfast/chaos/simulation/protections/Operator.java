@@ -653,6 +653,10 @@ final class Operator {
     return isRepaired;
   }
 
+  void giveBackRejectedAddresses() {
+    commands.giveBackRejectedAddresses(files());
+  }
+
   boolean advanceRollOuts() {
     return commands.advanceRollOuts();
   }

@@ -229,6 +229,7 @@ final class Run implements Scenario.Play<Situation> {
       if (isWide) {
         operator.followAllAdvice();
       }
+      operator.giveBackRejectedAddresses();
       agents.round();
     }
     agents.rest();

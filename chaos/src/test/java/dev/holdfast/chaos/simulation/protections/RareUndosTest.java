@@ -445,13 +445,8 @@ public class RareUndosTest {
     run.operator.send(new Command.Freeze(held));
     run.write("a.w", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
     run.agents.rest();
-    run.operator.send(
-        new Command.RollBack(
-            new Command.Selection.LiveFrom(lastPlan()),
-            new Command.Destination.Previous(),
-            List.of(),
-            false,
-            Optional.of(RecordType.A)));
+    run.operator.rollBack(
+        new Command.Selection.LiveFrom(lastPlan()), Optional.of(RecordType.A), false);
     run.operator.send(new Command.Unfreeze(held));
     run.agents.rest();
     assertThat(run.judges.view().at(name("a.w")).wanted()).isEmpty();
@@ -459,6 +454,25 @@ public class RareUndosTest {
 
     run.write("a.w", Map.of(RecordType.A, fixed(1), RecordType.TXT, TEXT));
     run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void aRollOutWaitsForANewNameUntilItsRejectedAddressesAreGivenBack() {
+    run.operator.setStages(SHOP);
+    run.write("n1", Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
+    run.write("a.w", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
+    run.agents.rest();
+    run.operator.rollBack(
+        new Command.Selection.LiveFrom(lastPlan()), Optional.of(RecordType.A), false);
+    for (int gates = 0; gates < 4; gates++) {
+      run.agents.rest();
+      assertThat(run.operator.advanceRollOuts()).isTrue();
+    }
+    assertThat(run.waiting()).containsExactly(name("a.w"));
+
+    run.operator.giveBackRejectedAddresses(run.files());
+    passAllGates();
     assertThat(run.waiting()).isEmpty();
   }
 
