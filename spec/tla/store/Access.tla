@@ -16,7 +16,7 @@ EXTENDS Integers, FiniteSets, TLC, Rules
 
 CONSTANTS
     Principals,
-    Savers,       \* the principals that can get the role for backups
+    Programs,     \* the principals that can get the roles backup and writer
     Tokens        \* ids of bearer tokens
 
 VARIABLES
@@ -35,15 +35,18 @@ Outside == "outside"
 Scopes  == {Whole, Part}
 Names   == {Inside, Outside}
 
-\* One role that may write stands for all that may do less than an admin.
-Admin  == "admin"
-Writer == "operator"
-Roles  == {Admin, Writer}
+\* The operator stands for all roles of people that may do less than an admin.
+Admin    == "admin"
+Operator == "operator"
+Roles    == {Admin, Operator}
+
+\* The role that only writes records is granted over the part.
+Writer == "writer"
 
 \* The role that only saves backups is granted over the whole store.
 Saver  == "backup"
 
-Includes(role, other) == role = other \/ role = Admin
+Includes(role, other) == role = other \/ role = Admin \/ (role = Operator /\ other = Writer)
 
 (* Whether a scope includes an area, which is a name or another scope.     *)
 Covers(scope, area) == scope = Whole \/ scope = area \/ (scope = Part /\ area = Inside)
@@ -129,9 +132,17 @@ ReportBackup(p) ==
     /\ UNCHANGED <<enabled, grants, tokens, late>>
 
 (* A principal writes a name.  Only `kept` changes here, because Store.tla *)
-(* specifies the effect of a write.                                        *)
+(* specifies the effect of a write.  The write may bring the overrides     *)
+(* without an end, which only let leases end.                              *)
 Write(p, name) ==
     /\ Takes(p, Writer, name)
+    /\ UNCHANGED <<enabled, grants, tokens, late>>
+
+(* A principal writes a name, and brings an override that has an end.      *)
+(* Such an override lifts a guard, which only an operator may do.          *)
+WriteWithOverride(p, name) ==
+    /\ May(p, IF OverrideNeedsOperator THEN Operator ELSE Writer, name)
+    /\ kept' = [permitted |-> Rightful(p, Operator, name), enabler |-> TRUE]
     /\ UNCHANGED <<enabled, grants, tokens, late>>
 
 -----------------------------------------------------------------------------
@@ -165,6 +176,8 @@ WhyNotNoteMembers(p) == IF ~May(p, Admin, Whole) THEN NotPermitted ELSE {}
 WhyNotReportBackup(p) == IF ~May(p, Saver, Whole) THEN NotPermitted ELSE {}
 
 WhyNotWrite(p, name) == IF ~May(p, Writer, name) THEN NotPermitted ELSE {}
+
+WhyNotWriteWithOverride(p, name) == IF ~May(p, Operator, name) THEN NotPermitted ELSE {}
 
 -----------------------------------------------------------------------------
 (* A principal sends a write, which stays on its way while roles change.   *)
@@ -207,9 +220,13 @@ Commands ==
     \/ \E p \in Principals, t \in Tokens : RevokeToken(p, t)
     \/ \E p \in Principals : NoteMembers(p)
     \/ \E p \in Principals : ReportBackup(p)
-    \/ \E p \in Principals, q \in Savers, role \in {Saver}, scope \in {Whole} :
+    \/ \E p \in Principals, q \in Programs, role \in {Saver}, scope \in {Whole} :
         GrantRole(p, q, role, scope)
-    \/ \E p \in Principals, q \in Savers, role \in {Saver}, scope \in {Whole} :
+    \/ \E p \in Principals, q \in Programs, role \in {Saver}, scope \in {Whole} :
+        RevokeRole(p, q, role, scope)
+    \/ \E p \in Principals, q \in Programs, role \in {Writer}, scope \in {Part} :
+        GrantRole(p, q, role, scope)
+    \/ \E p \in Principals, q \in Programs, role \in {Writer}, scope \in {Part} :
         RevokeRole(p, q, role, scope)
 
 Travel ==
@@ -220,7 +237,9 @@ Travel ==
 Spec == Init /\ [][Commands \/ Travel]_vars
 
 (* The comparison with the state machine uses writes that arrive at once.  *)
-AtOnce == \E p \in Principals, name \in Names : Write(p, name)
+AtOnce ==
+    \/ \E p \in Principals, name \in Names : Write(p, name)
+    \/ \E p \in Principals, name \in Names : WriteWithOverride(p, name)
 
 CommandsSpec == Init /\ [][Commands \/ AtOnce]_vars
 
@@ -229,7 +248,7 @@ Compared == [enabled |-> enabled, grants |-> grants, tokens |-> tokens]
 -----------------------------------------------------------------------------
 TypeOK ==
     /\ enabled \in BOOLEAN
-    /\ grants \subseteq Principals \X (Roles \cup {Saver}) \X Scopes
+    /\ grants \subseteq Principals \X (Roles \cup {Saver, Writer}) \X Scopes
     /\ tokens \subseteq Tokens
     /\ late \subseteq Principals \X Names
     /\ Cardinality(late) <= 1

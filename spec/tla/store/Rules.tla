@@ -740,6 +740,9 @@ DenyByDefault == "deny by default" \notin Without
 \* The last admin of the store is not revoked while access is enabled.
 LastAdminStays == "last admin stays" \notin Without
 
+\* Only an operator may bring an override that has an end.
+OverrideNeedsOperator == "override needs operator" \notin Without
+
 \* Only an admin of the whole store can enable access control.
 EnablerIsAdmin == "enabler is admin" \notin Without
 

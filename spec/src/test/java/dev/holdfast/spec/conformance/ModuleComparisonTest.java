@@ -98,6 +98,7 @@ class ModuleComparisonTest {
             "RevokeRole",
             "AddToken",
             "RevokeToken",
+            "WriteWithOverride",
             "NoteMembers",
             "ReportBackup",
             "Write");

@@ -1246,7 +1246,7 @@ class RecordsIT {
     field("Name").fill("other");
     field("IPv4 address").fill("192.0.2.2");
     press(page, "Preview");
-    assertThat(field("Name")).hasAccessibleDescription(Pattern.compile("lack the role operator"));
+    assertThat(field("Name")).hasAccessibleDescription(Pattern.compile("lack the role writer"));
     field("Name").fill("db.team");
     press(page, "Preview");
     confirm(page, "Add");

@@ -19,6 +19,11 @@ public final class OverrideAdvice {
   public static final String FOR_DRY_RUN =
       "To allow it, run the command with --grant-override --reason TEXT in place of --dry-run.";
 
+  /// For a principal whose role permits no such override.
+  public static final String FOR_WRITER =
+      "The role writer cannot use an override. An operator can make the change, adjust the guard"
+          + " with 'holdfast guards set', or permit deletions with 'holdfast retire allow'";
+
   private OverrideAdvice() {}
 
   /// For a plan. The command names the guard and the name of the refusal that it is shown with,

@@ -19,13 +19,16 @@ public enum Role {
   ADMIN,
   /// Saves backups, and does nothing else.
   @Since(Feature.BACKUPS)
-  BACKUP;
+  BACKUP,
+  /// Puts and deletes records, within the guards. This is the role for programs.
+  @Since(Feature.WRITERS)
+  WRITER;
 
   /// Whether this role permits everything that `other` permits.
   public boolean includes(Role other) {
     return switch (this) {
       case READER -> other == READER;
-      case PLANNER, ENACTOR -> other == this || other == READER;
+      case PLANNER, ENACTOR, WRITER -> other == this || other == READER;
       case OPERATOR -> other != ADMIN && other != BACKUP;
       case BACKUP -> other == BACKUP;
       case ADMIN -> true;

@@ -274,7 +274,10 @@ public enum Feature {
   OVERTAKEN_IN_ROLL_OUTS(10),
 
   /// A zone with the default SOA takes the fields of a source's first SOA, whatever its serial.
-  DEFAULT_SOAS(10);
+  DEFAULT_SOAS(10),
+
+  /// A role permits only direct writes of records, without overrides other than those for leases.
+  WRITERS(10);
 
   private final int format;
 

@@ -15,16 +15,20 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.SavedBackup;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -78,12 +82,12 @@ class PermissionsTest {
               Command.ClaimEnactment.class,
               Command.ReportEnactment.class,
               Command.ReportGate.class),
+          Role.WRITER,
+          List.of(
+              Command.PutRecordSets.class, Command.DeleteRecordSets.class, Command.Transact.class),
           OPERATOR,
           List.of(
               Command.RollBack.class,
-              Command.PutRecordSets.class,
-              Command.DeleteRecordSets.class,
-              Command.Transact.class,
               Command.Freeze.class,
               Command.Unfreeze.class,
               Command.Drain.class,
@@ -349,6 +353,73 @@ class PermissionsTest {
     assertThat(Role.values())
         .filteredOn(role -> role.includes(Role.BACKUP))
         .containsExactly(ADMIN, Role.BACKUP);
+  }
+
+  @Test
+  void aWriterIncludesOnlyAReaderAndOnlyOperatorsAndAdminsAreWritersToo() {
+    assertThat(Role.values())
+        .filteredOn(Role.WRITER::includes)
+        .containsExactly(READER, Role.WRITER);
+    assertThat(Role.values())
+        .filteredOn(role -> role.includes(Role.WRITER))
+        .containsExactly(OPERATOR, ADMIN, Role.WRITER);
+  }
+
+  @Test
+  void aWriteThatNamesAnOverrideWithAnEndNeedsAnOperatorAtEachOfItsNames() {
+    long withEnd = store.state().lastOverride();
+    apply(
+        new Command.GrantOverride(List.of(NeverEmpty.RULE), List.of(ZONE), Limits.WITHOUT_END, 1));
+    long forLeases = store.state().lastOverride();
+    grant("ops", OPERATOR, new Scope.Suffix(ZONE));
+    grant("script", Role.WRITER, new Scope.Suffix(ZONE));
+    grant("script", OPERATOR, new Scope.Suffix(OUTSIDE));
+
+    assertThat(directWrites(List.of(forLeases))).allMatch(it -> isPermitted("script", it));
+    assertThat(directWrites(List.of(forLeases, withEnd)))
+        .noneMatch(it -> isPermitted("script", it))
+        .allMatch(it -> isPermitted("ops", it));
+    assertThat(directWrites(List.of(forLeases + 1)))
+        .allSatisfy(it ->
+            assertThat(store.apply("script", "", it).refusals())
+                .containsExactly(new Refusal.OverrideUnknown(forLeases + 1)));
+  }
+
+  private static List<Command> directWrites(List<Long> overrides) {
+    List<Command.Put> puts = List.of(new Command.Put(INSIDE, StoreFixture.a(4)));
+    List<Command.Deletion> deletions = List.of(new Command.Deletion(INSIDE, Optional.empty()));
+    Command.Branch nothing = new Command.Branch(List.of(), List.of());
+    Command.Branch putting = new Command.Branch(puts, List.of());
+    return List.of(
+        new Command.PutRecordSets(puts, List.of(), overrides),
+        new Command.DeleteRecordSets(deletions, List.of(), overrides),
+        new Command.Transact(List.of(), putting, nothing, overrides),
+        new Command.Transact(List.of(), nothing, putting, overrides));
+  }
+
+  @Test
+  void aWriterDeletesANameOnlyUnderAPermissionToRetire() {
+    grant("script", Role.WRITER, new Scope.OneZone(ZONE));
+    Command deletion = directWrites(List.of()).get(1);
+    assertThat(store.apply("script", "", deletion).refusals())
+        .extracting(Refusal::rule)
+        .containsExactly(NeverEmpty.RULE);
+
+    apply(
+        new Command.SetRetirement(
+            ZONE, Optional.of(new Retirement.Terms(Duration.ofHours(1), 10, Duration.ofHours(1)))));
+
+    assertThat(store.apply("script", "", deletion)).isInstanceOf(Outcome.RecordSetsDeleted.class);
+  }
+
+  @Test
+  void beforeItsFormatARefusalDoesNotNameTheRoleWriter() {
+    store.format(Feature.WRITERS.format() - 1);
+    State before = store.state();
+
+    assertThat(directWrites(List.of()))
+        .map(it -> (Refusal.RoleMissing) Permissions.judge(before, "stranger", it).orElseThrow())
+        .allMatch(it -> it.role() == OPERATOR);
   }
 
   @Test

@@ -2,6 +2,10 @@ package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.state.Command;
@@ -103,6 +107,11 @@ final class FormatStory {
     }
     if (has(Feature.FILE_SOAS)) {
       new SoaStory(this).run();
+    }
+    if (has(Feature.WRITERS)) {
+      submit(
+          new Command.GrantRole(
+              new Grant(new Principal("acme"), Role.WRITER, new Scope.OneZone(ZONE))));
     }
   }
 

@@ -100,6 +100,16 @@ class PreviousFormatTest {
   }
 
   @Test
+  void leavesOutTheRoleWriterForFormatNineAndKeepsAllOtherGrants() throws IOException {
+    State state = story(Formats.NEWEST).getLast();
+    var grants = state.access().grants().keySet();
+    assertThat(grants).anyMatch(it -> it.role() == Role.WRITER);
+
+    assertThat(read(previous(state, 9)).access().grants().keySet())
+        .containsExactlyElementsOf(grants.stream().filter(it -> it.role() != Role.WRITER).toList());
+  }
+
+  @Test
   void leavesOutBranchesAndPlaceholdersForFormatEight() throws IOException {
     State state = story(Formats.NEWEST).getLast();
     assertThat(state.sources().byName().values()).anyMatch(it -> it.branch().isPresent());

@@ -174,7 +174,7 @@ class DisclosureTest {
                       Failure.NotPermitted.class,
                       () -> recordSets.putRecordSets(put("www.example.")))
                   .toString())
-          .contains("role operator over www.example.");
+          .contains("role writer over www.example.");
     }
   }
 

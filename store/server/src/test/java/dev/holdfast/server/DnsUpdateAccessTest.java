@@ -3,6 +3,7 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Duration;
 import dev.holdfast.server.update.DnsUpdates;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.TestTimeouts;
@@ -11,7 +12,9 @@ import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.EnableAccessRequest;
+import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantRoleRequest;
+import dev.holdfast.v1.OverrideServiceGrpc;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.TsigAlgorithm;
 import java.io.IOException;
@@ -131,12 +134,54 @@ class DnsUpdateAccessTest {
     SimpleResolver resolver = resolverWithKey();
 
     Message refused = resolver.send(add("api.example."));
-    grant("certbot", AccessRole.ACCESS_ROLE_OPERATOR);
+    grant("certbot", AccessRole.ACCESS_ROLE_WRITER);
     Message accepted = resolver.send(add("api.example."));
 
     assertThat(refused.getRcode()).isEqualTo(Rcode.REFUSED);
     assertThat(log.lines().getFirst())
-        .startsWith("DNS UPDATE by certbot at 127.0.0.1: REFUSED, certbot needs the role operator");
+        .startsWith("DNS UPDATE by certbot at 127.0.0.1: REFUSED, certbot needs the role writer");
     assertThat(accepted.getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void theUpdatesOfAWriterEndLeasesAndTakeNoOtherOverride() throws IOException {
+    grant("tester", AccessRole.ACCESS_ROLE_ADMIN);
+    access().enableAccess(EnableAccessRequest.getDefaultInstance());
+    grant("certbot", AccessRole.ACCESS_ROLE_WRITER);
+    SimpleResolver resolver = resolverWithKey();
+    var override =
+        GrantOverrideRequest.newBuilder()
+            .setHeader(RequestHeader.newBuilder().setReason("a test needs it"))
+            .addRules("never-empty");
+    var overrides = OverrideServiceGrpc.newBlockingStub(one.node().channel());
+    overrides.grantOverride(override.clone().addEndpoints("example.").setWithoutEnd(true).build());
+    overrides.grantOverride(
+        override
+            .addEndpoints("api.example.")
+            .setExpiresIn(Duration.newBuilder().setSeconds(3600))
+            .setUses(1)
+            .build());
+    Update lease = (Update) add("laptop.example.");
+    lease.add(
+        Name.fromConstantString("laptop.example."),
+        Type.DHCID,
+        60,
+        "AAIBY2/AuCccgoJbsaxcQc9TUapptP69lOjxfNuVAA2kjEA=");
+
+    assertThat(resolver.send(lease).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(resolver.send(add("api.example.")).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(resolver.send(delete("laptop.example.")).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(resolver.send(delete("api.example.")).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(log.lines().getLast()).contains("never-empty", "writer cannot use an override");
+
+    grant("certbot", AccessRole.ACCESS_ROLE_OPERATOR);
+
+    assertThat(resolver.send(delete("api.example.")).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  private static Message delete(String name) {
+    Update update = new Update(Name.fromConstantString("example."));
+    update.delete(Name.fromConstantString(name));
+    return update;
   }
 }

@@ -89,12 +89,12 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("RecordSetService/GetHistory", Role.READER, Where.ZONE, "name: 'api.example.'"),
         of(
             "RecordSetService/PutRecordSets",
-            Role.OPERATOR,
+            Role.WRITER,
             Where.ZONE,
             "record_sets { name: 'api.example.' type: 'A' ttl_seconds: 60 values: '192.0.2.1' }"),
         of(
             "RecordSetService/DeleteRecordSets",
-            Role.OPERATOR,
+            Role.WRITER,
             Where.ZONE,
             "keys { name: 'api.example.' type: 'AAAA' }"),
         of(
@@ -195,7 +195,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("BackupService/ReportBackup", Role.BACKUP, Where.STORE, "taken_at {seconds: 1}"),
         of(
             "RecordSetService/Transact",
-            Role.OPERATOR,
+            Role.WRITER,
             Where.ZONE,
             "then { put { name: 'api.example.' type: 'A' ttl_seconds: 60 values: '192.0.2.1' } }"),
         of("OutcomeService/GetOutcome", Role.READER, Where.ANYWHERE, "request_id: 'one'"),

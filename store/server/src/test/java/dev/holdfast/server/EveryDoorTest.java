@@ -62,7 +62,7 @@ class EveryDoorTest {
       |---|---|---|
       | reader | the zone | zone transfers (AXFR, IXFR) |
       | reader | any scope | `/metrics`, and the reasons in the response of `/readyz` |
-      | operator | the names; for names in prerequisites, reader is enough | DNS UPDATE |
+      | writer | the names; for names in prerequisites, reader is enough | DNS UPDATE |
       | none | | `/livez`, `/readyz`, and the gRPC health service |
       """;
 
@@ -193,7 +193,7 @@ class EveryDoorTest {
               TSIG.HMAC_SHA256,
               Name.fromConstantString(id + "."),
               new SecretKeySpec(SECRET, "HmacSHA256"));
-      if (updates(key) != caller.may(Role.OPERATOR, EveryCall.Where.ZONE)) {
+      if (updates(key) != caller.may(Role.WRITER, EveryCall.Where.ZONE)) {
         wrong.add("UPDATE as " + caller);
       }
       if (transfers(key) != caller.may(Role.READER, EveryCall.Where.ZONE)) {

@@ -4,7 +4,9 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -12,6 +14,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.spec.conformance.Counterpart;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -25,10 +28,21 @@ final class AccessMachine implements Counterpart<Sender.Attempt> {
   private static final DomainName PART = DomainName.of("part." + Numbers.APEX);
   private static final DomainName INSIDE = DomainName.of("in." + PART);
   private static final DomainName OUTSIDE = DomainName.of("out." + Numbers.APEX);
+  private static final long OVERRIDE_WITHOUT_END = 1;
+  private static final long OVERRIDE_WITH_END = 2;
 
   @Override
   public Sender.Attempt start() {
-    return new Sender.Attempt(Sender.EMPTY.withZone(Numbers.APEX), Set.of());
+    return new Sender.Attempt(
+        Sender.EMPTY
+            .withZone(Numbers.APEX)
+            .with(override(Limits.WITHOUT_END))
+            .with(override(Sender.TICK)),
+        Set.of());
+  }
+
+  private static Command override(Duration validFor) {
+    return new Command.GrantOverride(List.of(NeverEmpty.RULE), List.of(INSIDE), validFor, 1);
   }
 
   @Override
@@ -58,7 +72,8 @@ final class AccessMachine implements Counterpart<Sender.Attempt> {
               Optional.empty(),
               Optional.empty());
       case "RevokeToken" -> new Command.RevokeToken(arguments.getFirst());
-      case "Write" -> write(arguments.getFirst().equals("inside") ? INSIDE : OUTSIDE);
+      case "Write" -> write(arguments.getFirst(), OVERRIDE_WITHOUT_END);
+      case "WriteWithOverride" -> write(arguments.getFirst(), OVERRIDE_WITH_END);
       default -> throw new IllegalArgumentException("the store has no action " + action);
     };
   }
@@ -70,9 +85,11 @@ final class AccessMachine implements Counterpart<Sender.Attempt> {
         words.get(2).equals("store") ? Scope.STORE : new Scope.Suffix(PART));
   }
 
-  private static Command write(DomainName owner) {
+  private static Command write(String name, long override) {
+    DomainName owner = name.equals("inside") ? INSIDE : OUTSIDE;
     RecordSet set = RecordSet.of(RecordType.A, Sender.TTL_SECONDS, Sender.value(1));
-    return new Command.PutRecordSets(List.of(new Command.Put(owner, set)), List.of(), List.of());
+    return new Command.PutRecordSets(
+        List.of(new Command.Put(owner, set)), List.of(), List.of(override));
   }
 
   @Override

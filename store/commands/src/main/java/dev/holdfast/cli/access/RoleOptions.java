@@ -13,6 +13,7 @@ final class RoleOptions {
   /// The roles, as people write them.
   enum Role {
     reader,
+    writer,
     planner,
     enactor,
     operator,

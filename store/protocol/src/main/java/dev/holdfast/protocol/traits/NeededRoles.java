@@ -6,6 +6,8 @@ import static dev.holdfast.access.Role.READER;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
+import dev.holdfast.format.Feature;
+import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
@@ -57,9 +59,28 @@ public record NeededRoles(List<Need> all) {
     return and(at(READER, expectations, Command.Expectation::owner));
   }
 
+  /// The role that a direct write needs at each of its names.
+  ///
+  /// An override is granted for a change that a person has reviewed, but any change at its names
+  /// can use it. So a program must not be able to take it. Only an override without an end, which
+  /// lets DHCP leases end and lifts nothing else, is meant for programs.
+  ///
+  /// @param overrides the ids that the write names. The write itself refuses an unknown one
+  public static Role toWrite(State state, List<Long> overrides) {
+    for (long id : overrides) {
+      GuardOverride override = state.overrides().get(id);
+      if (override != null && override.hasEnd()) {
+        return OPERATOR;
+      }
+    }
+    // A refusal stores the role, and members of earlier releases must store the same one.
+    return state.has(Feature.WRITERS) ? Role.WRITER : OPERATOR;
+  }
+
   static NeededRoles of(Command.Transact transact, State state) {
-    return at(OPERATOR, transact.then().endpoints(state).toList())
-        .and(at(OPERATOR, transact.otherwise().endpoints(state).toList()))
+    Role role = toWrite(state, transact.overrides());
+    return at(role, transact.then().endpoints(state).toList())
+        .and(at(role, transact.otherwise().endpoints(state).toList()))
         .and(at(READER, transact.comparisons(), Command.Comparison::owner));
   }
 

@@ -98,7 +98,10 @@ public record Traits(
               WITHOUT_ALARM,
               Work.Direct.of(put.puts(), List.of()),
               () ->
-                  at(OPERATOR, put.puts(), one -> one.endpoint(state))
+                  at(
+                          NeededRoles.toWrite(state, put.overrides()),
+                          put.puts(),
+                          one -> one.endpoint(state))
                       .andReading(put.expectations()),
               () -> few(put.puts(), one -> one.owner() + " " + one.recordSet().type()));
       case Command.DeleteRecordSets delete ->
@@ -107,7 +110,10 @@ public record Traits(
               ALWAYS,
               Work.Direct.of(List.of(), delete.deletions()),
               () ->
-                  at(OPERATOR, delete.deletions(), one -> one.endpoint(state))
+                  at(
+                          NeededRoles.toWrite(state, delete.overrides()),
+                          delete.deletions(),
+                          one -> one.endpoint(state))
                       .andReading(delete.expectations()),
               () -> Subjects.of(delete));
       case Command.Transact transact ->

@@ -1,5 +1,7 @@
 package dev.holdfast.replica.backup;
 
+import dev.holdfast.access.Role;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.PreviousFormat;
@@ -59,6 +61,9 @@ public final class BackupWriter {
         state.access().tokens().values().stream()
             .filter(it -> !PreviousFormat.holds(format, it))
             .count();
+    boolean losesWriters =
+        !Feature.WRITERS.isIn(format)
+            && state.access().grants().keySet().stream().anyMatch(it -> it.role() == Role.WRITER);
     return new BackupManifest(
         format,
         manifest.cluster(),
@@ -67,8 +72,10 @@ public final class BackupWriter {
         manifest.takenAt(),
         manifest.node(),
         manifest.version()
-            + " (restore with that version; older ones leave out newer settings%s)"
-                .formatted(lostKeys == 0 ? "" : " and %d of the TSIG keys".formatted(lostKeys)));
+            + " (restore with that version; older ones leave out newer settings%s%s)"
+                .formatted(
+                    losesWriters ? " and the role writer" : "",
+                    lostKeys == 0 ? "" : " and %d of the TSIG keys".formatted(lostKeys)));
   }
 
   private interface Records {

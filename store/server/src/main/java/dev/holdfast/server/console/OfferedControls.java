@@ -24,6 +24,7 @@ final class OfferedControls {
             .filter(zone -> !zone.isEmpty())
             .<Scope>map(zone -> new Scope.OneZone(Names.read(Field.of("zone"), zone)))
             .orElse(Scope.STORE);
+    List<DomainName> names = Names.readDistinct(Field.of("names"), input.texts("names"), 0);
     return Map.of(
         "selections",
         parts(page, Role.READER, caller).stream().map(OfferedControls::selection).toList(),
@@ -32,12 +33,18 @@ final class OfferedControls {
         "mayChangeAll",
         caller.has(Role.OPERATOR, new Area.All(page)),
         "mayChangeSome",
-        !parts(page, Role.OPERATOR, caller).isEmpty(),
+        !parts(page, Role.WRITER, caller).isEmpty(),
         "changeable",
-        Names.readDistinct(Field.of("names"), input.texts("names"), 0).stream()
-            .filter(name -> caller.has(Role.OPERATOR, new Area.Name(name)))
-            .map(DomainName::toString)
-            .toList());
+        namesWith(Role.WRITER, names, caller),
+        "overridable",
+        namesWith(Role.OPERATOR, names, caller));
+  }
+
+  private static List<String> namesWith(Role role, List<DomainName> names, Forms.Caller caller) {
+    return names.stream()
+        .filter(name -> caller.has(role, new Area.Name(name)))
+        .map(DomainName::toString)
+        .toList();
   }
 
   /// The parts of `page` in which the caller has `role`.

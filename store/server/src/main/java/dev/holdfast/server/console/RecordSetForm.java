@@ -97,9 +97,9 @@ final class RecordSetForm {
                 zones.endpointOf(
                     zones.nameIn(zone, TypedOwner.in(zone, input.name("name"))), type));
     owner
-        .filter(name -> !caller.has(Role.OPERATOR, new Area.Name(name)))
-        .ifPresent(name ->
-            input.reject("name", "you lack the role operator at %s".formatted(name.plain())));
+        .filter(name -> !caller.has(Role.WRITER, new Area.Name(name)))
+        .ifPresent(
+            name -> input.reject("name", "you lack the role writer at %s".formatted(name.plain())));
     return owner;
   }
 

@@ -81,7 +81,8 @@ final class SignIn {
             .formatted(COOKIE, value, isProtected ? "; Secure" : "", more));
   }
 
-  /// The caller's name, and whether the page offers changes. The store judges every change itself.
+  /// The caller's name, and whether the page offers the changes of operators. The store judges
+  /// every change itself.
   Struct describe(Authentication.Shown shown) {
     Identity identity = authentication.identify(shown);
     Struct.Builder session = Struct.newBuilder().putFields("node", text(node));

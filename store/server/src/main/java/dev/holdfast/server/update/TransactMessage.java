@@ -27,14 +27,18 @@ final class TransactMessage {
   private TransactMessage() {}
 
   /// The changes, on the condition that all names that were read in `state` are still the same.
-  static TransactRequest of(State state, UpdateResult.Accepted update, RequestHeader header) {
+  ///
+  /// @param isOperator whether the caller may use every override. Otherwise the transaction names
+  ///   only those that a writer may use, because any other would get it refused
+  static TransactRequest of(
+      State state, UpdateResult.Accepted update, RequestHeader header, boolean isOperator) {
     TransactRequest.Builder request = TransactRequest.newBuilder().setHeader(header);
     update.read().forEach(owner -> request.addComparisons(unchanged(state, owner)));
     TransactBranch.Builder changes = TransactBranch.newBuilder();
     update
         .changed()
         .forEach((owner, after) -> add(changes, owner, state.zones().contents(owner), after));
-    return request.setThen(changes).addAllOverrideIds(overrides(state, update)).build();
+    return request.setThen(changes).addAllOverrideIds(overrides(state, update, isOperator)).build();
   }
 
   private static Comparison.Builder unchanged(State state, DomainName owner) {
@@ -76,9 +80,11 @@ final class TransactMessage {
   /// The valid overrides that may cover the changed names. They are selected here, because a DNS
   /// message has no way to name them. Those without an end come first, so that leases can always
   /// end.
-  private static Iterable<Long> overrides(State state, UpdateResult.Accepted update) {
+  private static Iterable<Long> overrides(
+      State state, UpdateResult.Accepted update, boolean isOperator) {
     return state.overrides().values().stream()
         .filter(override -> !override.isExpired(state.clock()) && override.usesLeft() > 0)
+        .filter(override -> isOperator || !override.hasEnd())
         .filter(override ->
             update.changed().keySet().stream().anyMatch(owner -> mayCover(override, owner)))
         .sorted(Comparator.comparing(GuardOverride::hasEnd))

@@ -14,6 +14,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.NeededRoles;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.server.translation.refusal.Redaction;
@@ -142,7 +143,7 @@ public final class UpdateTransaction {
         .flatMap(section -> order.message().getSection(section).stream())
         .map(record -> endpoint(state, order, record))
         .map(name ->
-            Permissions.judge(state, order.caller(), Role.OPERATOR, new Area.Name(name)).isEmpty()
+            Permissions.judge(state, order.caller(), Role.WRITER, new Area.Name(name)).isEmpty()
                     && order.limit().stream().allMatch(it -> it.allows(name))
                 ? name
                 : Map.entry(name, order.caller()))
@@ -250,7 +251,7 @@ public final class UpdateTransaction {
   /// are left to the evaluation, which answers NOTZONE.
   private static Optional<Refusal> forbidden(State state, Order order) {
     return Stream.concat(
-            forbidden(state, order, Section.UPDATE, Role.OPERATOR),
+            forbidden(state, order, Section.UPDATE, NeededRoles.toWrite(state, List.of())),
             forbidden(state, order, Section.PREREQ, Role.READER))
         .findFirst();
   }
@@ -278,7 +279,12 @@ public final class UpdateTransaction {
       throws InterruptedException {
     RequestHeader header =
         RequestHeader.newBuilder().setRequestId(id).setReason(order.reason()).build();
-    TransactRequest request = TransactMessage.of(state, update, header);
+    boolean isOperator =
+        update.changed().keySet().stream()
+            .allMatch(name ->
+                Permissions.judge(state, order.caller(), Role.OPERATOR, new Area.Name(name))
+                    .isEmpty());
+    TransactRequest request = TransactMessage.of(state, update, header, isOperator);
     long began = nanos.getAsLong();
     boolean mayBeInLog = false;
     while (true) {
@@ -295,7 +301,7 @@ public final class UpdateTransaction {
         Failure failure = Failure.of(thrown);
         mayBeInLog |= failure instanceof Failure.OutcomeUnknown;
         if (!mayBeInLog || isDecidedByLog(failure)) {
-          return failed(failure);
+          return failed(failure, isOperator);
         }
         if (hasPassed(TIMEOUT, began)) {
           return new Attempt.Decided(UpdateOutcome.unknown(failure.message()));
@@ -314,14 +320,18 @@ public final class UpdateTransaction {
     };
   }
 
-  private static Attempt failed(Failure failure) {
+  private static Attempt failed(Failure failure, boolean isOperator) {
     String reason = failure.message();
     return switch (failure) {
       case Failure.Refused refused -> {
         String rule = refused.refusals().getFirst().getRule();
         String advice =
             OverrideAdvice.needed(refused.refusals())
-                .map(needed -> ". " + OverrideAdvice.forNames(needed, false))
+                .map(needed ->
+                    ". "
+                        + (isOperator
+                            ? OverrideAdvice.forNames(needed, false)
+                            : OverrideAdvice.FOR_WRITER))
                 .orElse("");
         // A copy of the message was faster at another node; the next attempt finds its outcome.
         yield rule.equals(Rule.REQUEST_ID_REUSED)

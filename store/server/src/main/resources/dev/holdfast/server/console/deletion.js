@@ -110,7 +110,7 @@ export async function deleteStep(keys, before = [], more = {}) {
     const which = denied.length > 1 ? `${counted(denied.length, 'name')}, such as ${denied[0]}` : denied[0];
     return {
       title: 'Delete',
-      preview: problem({ message: `You cannot delete ${which} because you lack the role operator there. Ask an operator of that name.` }),
+      preview: problem({ message: `You cannot delete ${which} because you lack the role writer there. Ask an operator of that name.` }),
     };
   }
   const conflicts = bases.map(

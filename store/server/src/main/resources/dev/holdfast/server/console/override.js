@@ -107,8 +107,8 @@ export async function previewPastGuards(tryWith, { mayOverride = true, deleted =
       return { tried, notice: refusalsOf(explicit(tried.refusals).length > 0 ? explicit(tried.refusals) : tried.refusals) };
     }
     const { endpoints } = neededBy(tried.refusals);
-    const { changeable } = await readForm('controls', { names: endpoints });
-    const others = endpoints.filter(name => !changeable.includes(name));
+    const { overridable } = await readForm('controls', { names: endpoints });
+    const others = endpoints.filter(name => !overridable.includes(name));
     if (others.length > 0) {
       return { tried, notice: withoutRole(all, others) };
     }

@@ -140,7 +140,7 @@ function selectionBar(selected, onPage, set) {
   );
 }
 
-// `entries` have an `endpoint` and its `details`. `changeable` are the names at which the user is an operator. With the Map `selected`,
+// `entries` have an `endpoint` and its `details`. `changeable` are the names at which the user is a writer. With the Map `selected`,
 // rows can be selected, and stay so while the page and its filters change.
 export function recordTable({ entries, changeable }, { wantedType, empty, selected }, set) {
   const columns = ['name', 'type', 'TTL', 'value', 'owner', 'health', ...(changeable.length > 0 ? ['change'] : [])];
@@ -169,7 +169,7 @@ export function recordTable({ entries, changeable }, { wantedType, empty, select
     denied > 0 &&
       p(
         { class: 'quiet' },
-        `You cannot edit or delete ${denied === entries.length ? 'these records' : 'the records without buttons'} here, because that needs the role operator.`,
+        `You cannot edit or delete ${denied === entries.length ? 'these records' : 'the records without buttons'} here, because that needs the role writer.`,
       ),
   );
 }

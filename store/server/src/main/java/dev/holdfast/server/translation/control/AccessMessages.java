@@ -35,6 +35,7 @@ public final class AccessMessages {
       case PLANNER -> AccessRole.ACCESS_ROLE_PLANNER;
       case ENACTOR -> AccessRole.ACCESS_ROLE_ENACTOR;
       case OPERATOR -> AccessRole.ACCESS_ROLE_OPERATOR;
+      case WRITER -> AccessRole.ACCESS_ROLE_WRITER;
       case BACKUP -> AccessRole.ACCESS_ROLE_BACKUP;
       case ADMIN -> AccessRole.ACCESS_ROLE_ADMIN;
     };

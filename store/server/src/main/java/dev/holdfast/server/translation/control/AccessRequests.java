@@ -70,6 +70,7 @@ public final class AccessRequests {
       case ACCESS_ROLE_PLANNER -> Role.PLANNER;
       case ACCESS_ROLE_ENACTOR -> Role.ENACTOR;
       case ACCESS_ROLE_OPERATOR -> Role.OPERATOR;
+      case ACCESS_ROLE_WRITER -> Role.WRITER;
       case ACCESS_ROLE_BACKUP -> Role.BACKUP;
       case ACCESS_ROLE_ADMIN -> Role.ADMIN;
       case ACCESS_ROLE_UNSPECIFIED, UNRECOGNIZED ->

@@ -1,6 +1,7 @@
 package dev.holdfast.server.translation.refusal;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
 import dev.holdfast.contract.Plural;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Change;
@@ -564,7 +565,12 @@ public final class RefusalText {
                   it.role(),
                   over(it),
                   it.held().isEmpty() ? "no role" : "only " + list(it.held()))
-              .then("An admin of that scope can grant the role");
+              .then(
+                  it.role() == Role.OPERATOR
+                          && it.held().stream().anyMatch(grant -> grant.role() == Role.WRITER)
+                      ? "A writer only puts and deletes records, and uses no override but those for"
+                          + " DHCP leases. Ask an operator to make this change"
+                      : "An admin of that scope can grant the role");
       case Refusal.PlanOfAnother it ->
           text(
                   "%s cannot add to plan %d, which %s opened",
