@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 class NodeFilesTest {
 
-  private static final Path MANUAL = Path.of("../../docs/tasks/operating.md");
+  private static final Path MANUAL = Path.of("../../docs/reference/cluster.md");
 
   /// Files that exist only after a failure, or after a node has left service.
   private static final List<String> RARE =
@@ -77,7 +77,7 @@ class NodeFilesTest {
   /// The names before the colon of each item of the lists.
   private static List<String> listed() throws IOException {
     return Files.readAllLines(MANUAL).stream()
-        .dropWhile(line -> !line.equals("### The files of a data directory"))
+        .dropWhile(line -> !line.equals("## The files of a data directory"))
         .skip(1)
         .takeWhile(line -> !line.startsWith("#"))
         .filter(line -> line.startsWith("- `"))
