@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Goal: a reader can follow the README, the tutorial and the page on git in this order. The
-/// commands print what the pages show, and leave neither a process nor a file that git would list.
+/// Goal: a reader can follow the README, the quick start, the tutorial and the page on git in this
+/// order. The commands print what the pages show, and leave neither a process nor a file that git
+/// would list.
 @Tag("thorough")
 class ManualEndToEnd {
 
@@ -42,7 +43,8 @@ class ManualEndToEnd {
 
   /// The commands that a reader repeats until a change has arrived, or until they succeed.
   private static final Pattern REPEATED =
-      Pattern.compile("\\bdig @|holdfast (status|explain|drift shop|plan diff|cluster transfer)");
+      Pattern.compile(
+          "\\bdig @|holdfast (status|explain|drift shop|plan diff|cluster (transfer|add|status))");
 
   private static final Pattern REJECTED_PLAN = Pattern.compile("are rejected at .* of plan (\\d+)");
   private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
@@ -54,7 +56,7 @@ class ManualEndToEnd {
       #!/bin/sh
       case "$*" in
         up*) set -- "$@" --base-port %d ;;
-        down* | check* | planner* | 'plan check'*) ;;
+        down* | check* | certs* | node* | planner* | 'plan check'*) ;;
         *) set -- "$@" --timeout 2m ;;
       esac
       exec '%s' "$@"
@@ -100,7 +102,9 @@ class ManualEndToEnd {
   void thePagesWorkOneAfterTheOtherAndLeaveTheCheckoutClean() throws Exception {
     String rollouts = page("docs/tasks/rollouts.md");
     follow(page("README.md"));
-    // This example comes here because it can use the README's cluster without another start.
+    follow(page("docs/quick-start.md"));
+    // These examples come here because they can use the README's cluster without another start.
+    follow(page("docs/tasks/many-sites.md"));
     follow(rollouts.substring(rollouts.indexOf("## Try it")));
     follow(page("docs/tutorial.md"));
     follow(page("docs/tasks/git.md"));
