@@ -130,7 +130,7 @@ EnactPlan(plan, names) ==
     /\ UNCHANGED <<newest, headVars, planVars, worldVars>>
 
 (* An operator puts, rolls back or deletes names without a plan.  The      *)
-(* store aborts a rollout and retires a name in the same way.              *)
+(* abort of a rollout and the retirement of a name count as such orders.   *)
 WriteDirectly(generation, change) ==
     /\ Draw(generation) /\ Write(generation, change)
     /\ UNCHANGED <<headVars, planVars, asOf, worldVars>>
@@ -169,17 +169,23 @@ Init ==
     /\ fence = [name \in Names |-> 0] /\ asOf = [name \in Names |-> NoCommit]
     /\ wanted = Nothing /\ answer = Nothing /\ down = {} /\ permitted = {}
 
-Next ==
+(* The steps of planners, enactors, backends and the store.  A new action  *)
+(* belongs here, unless it carries out an operator's order.                *)
+AutomaticStep ==
     \/ \E plan \in Generations : OpenPlan(plan)
     \/ \E plan \in Generations, commit \in 0..MaxCommit, change \in Changes(Names), isAtomic \in BOOLEAN :
           SealPlan(plan, commit, change, isAtomic)
     \/ \E commit \in 1..MaxCommit : OfferCommit(commit)
     \/ \E plan \in Generations, names \in SUBSET Names \ {{}} : EnactPlan(plan, names)
-    \/ \E generation \in Generations, change \in Changes(Names) : WriteDirectly(generation, change)
-    \/ \E names \in SUBSET Names : Permit(names)
     \/ \E failing \in SUBSET Addresses : ReportHealth(failing)
     \/ Refresh
     \/ \E doomed \in SUBSET Generations \ {{}} : CleanUp(doomed)
+
+OperatorStep ==
+    \/ \E generation \in Generations, change \in Changes(Names) : WriteDirectly(generation, change)
+    \/ \E names \in SUBSET Names : Permit(names)
+
+Next == AutomaticStep \/ OperatorStep
 
 Spec == Init /\ [][Next]_vars
 
@@ -192,13 +198,20 @@ ForwardOnly ==
     [][\A name \in Names :
           fence'[name] > fence[name] \/ (fence'[name] = fence[name] /\ wanted'[name] = wanted[name])]_vars
 
+IsPlanned(name) ==
+    \E plan \in plans : fence'[name] = plan /\ name \in covers[plan] /\ wanted'[name] = contents[plan][name]
+
 (* For promise 1, a name that is written must get exactly what the plan of *)
 (* that generation has for it.  Any other write, such as a rollback, must  *)
 (* be newer than all plans.                                                *)
 PlannedOrNew ==
     [][\A name \in Names : fence'[name] # fence[name] =>
-          \/ \E plan \in plans : fence'[name] = plan /\ name \in covers[plan] /\ wanted'[name] = contents[plan][name]
-          \/ \A plan \in opened \cup plans : fence'[name] > plan]_vars
+          IsPlanned(name) \/ \A plan \in opened \cup plans : fence'[name] > plan]_vars
+
+(* For promise 1, only an operator may write without a plan.  So an        *)
+(* enactor cannot pass an old plan off as a rollback.                      *)
+PlannedOrManual ==
+    [][(\E name \in Names : fence'[name] # fence[name] /\ ~IsPlanned(name)) => ~AutomaticStep]_vars
 
 (* For promise 1, DNS must return no address that the name has lost.       *)
 NoStaleAddress == \A name \in Names : \A address \in answer[name] : address \in wanted[name]
@@ -210,22 +223,48 @@ NoOlderCommit == [][\A name \in Names : asOf'[name] >= asOf[name]]_vars
 (* operator's permission.                                                  *)
 NeverEmpty == [][\A name \in Names \ permitted : answer[name] # {} => answer'[name] # {}]_vars
 
-(* Promise 3, safe cleanup: deleting plans changes no answer.              *)
-SafeCleanup == [][plans \ plans' # {} => \A name \in Names : answer'[name] = answer[name]]_vars
+(* For promise 2, only an operator may change the permissions, and no plan *)
+(* or write may do so on the side.                                         *)
+OnlyOperatorsPermit ==
+    [][permitted' # permitted => UNCHANGED <<newest, headVars, planVars, nameVars>> /\ ~AutomaticStep]_vars
+
+(* Promise 3, safe cleanup: deleting plans changes no answer.  That holds  *)
+(* for open and sealed plans, and for the desired state too.               *)
+SafeCleanup ==
+    [][plans \ plans' # {} \/ opened \ (opened' \cup plans') # {} =>
+          \A name \in Names : answer'[name] = answer[name] /\ wanted'[name] = wanted[name]]_vars
+
+IsDue(plan) == \A name \in covers[plan] : plan > fence[name] /\ contents[plan][name] # {}
 
 (* Promise 4, no deadlock: a plan that is newer than its names and has     *)
 (* addresses for them can go live, whatever has become of earlier plans.   *)
 NoDeadlock ==
-    \A plan \in plans :
-        (\A name \in covers[plan] : plan > fence[name] /\ contents[plan][name] # {}) =>
-            ENABLED /\ answer' = [name \in covers[plan] |-> contents[plan][name]] @@ answer
-                    /\ EnactPlan(plan, covers[plan])
+    \A plan \in plans : IsDue(plan) =>
+        ENABLED /\ answer' = [name \in covers[plan] |-> contents[plan][name]] @@ answer
+                /\ EnactPlan(plan, covers[plan])
+
+(* For promise 4, a new change needs no earlier plan either.  A plan can   *)
+(* be opened and then sealed, and a put can give any name any address.     *)
+NoBlockedChange ==
+    /\ newest < MaxPlan => ENABLED OpenPlan(newest + 1)
+    /\ \A name \in Names, address \in Addresses :
+          LET change == name :> {address} IN
+          /\ \A plan \in opened \ late, commit \in head..MaxCommit : ENABLED SealPlan(plan, commit, change, FALSE)
+          /\ newest < MaxPlan => ENABLED (answer' = change @@ answer /\ WriteDirectly(newest + 1, change))
 
 (* Promise 5, whole plans: an atomic plan goes live at all its names or at *)
 (* none.                                                                   *)
 WholePlans ==
     [][\A plan \in atomic : \A name, other \in covers[plan] :
           fence[other] # plan /\ fence'[other] = plan => fence'[name] = plan]_vars
+
+(* For promises 1 and 5, a sealed plan must stay as it is until cleanup    *)
+(* deletes it.                                                             *)
+SealedPlansStay ==
+    [][\A plan \in plans \cap plans' :
+          /\ plan \in atomic' <=> plan \in atomic
+          /\ covers'[plan] = covers[plan] /\ contents'[plan] = contents[plan]
+          /\ commitOf'[plan] = commitOf[plan]]_vars
 
 (* No write and no failover may move a name to dead addresses alone while  *)
 (* it has a healthy one.                                                   *)
@@ -264,4 +303,7 @@ FewChanges(all) ==
 
 OneThingAtATime ==
     Cardinality(down) + Cardinality(permitted) + Cardinality(atomic) + (IF head = NoCommit THEN 0 ELSE 1) <= 1
+
+OnlyPlainPlans == down = {} /\ permitted = {} /\ atomic = {}
+OnePlainPlan   == OnlyPlainPlans /\ Cardinality(opened \cup plans) <= 1
 =============================================================================

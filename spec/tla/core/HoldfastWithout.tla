@@ -37,4 +37,66 @@ EnactOldContents(plan, names) ==
           /\ source <= plan /\ names \subseteq covers[source]
           /\ Write(plan, [name \in names |-> contents[source][name]])
     /\ UNCHANGED <<newest, headVars, planVars, asOf, worldVars>>
+
+(* The fence takes a much older generation for one that has wrapped        *)
+(* around.                                                                 *)
+PassesIfFarBehind(generation, name) == generation > fence[name] \/ generation + 5 < fence[name]
+
+(* A write passes if one of its names passes the fence.                    *)
+WriteIfOnePasses(generation, change) ==
+    /\ \E name \in DOMAIN change : PassesFence(generation, name)
+    /\ fence' = [name \in DOMAIN change |-> generation] @@ fence
+    /\ wanted' = change @@ wanted
+    /\ SelectAnswers
+
+(* While a backend is down, the permission for one name covers all names.  *)
+KeepsAnsweringUnlessDown(name, new) == new = {} => name \in permitted \/ (permitted # {} /\ down # {})
+
+(* An atomic plan leaves out the names at which it comes too late.         *)
+IsWholeWhereNewer(plan, names) == plan \in atomic => names = {name \in covers[plan] : plan > fence[name]}
+
+(* Deleting an open plan resets the answers, which undoes a failover.      *)
+AnswerAllAfterOpenPlan(name, doomed) ==
+    IF doomed \subseteq opened /\ wanted[name] # {} THEN wanted[name] ELSE answer[name]
+
+(* A new plan, a put and a rollback all need the newest plan.              *)
+IsNewAfterNewestPlan(generation) == generation > newest /\ newest \in {0} \cup opened \cup plans
+
+(* An enactor enacts its plan.  If the fence refuses that plan, the        *)
+(* enactor writes it under a new generation.                               *)
+EnactOrRetry(plan, names) ==
+    /\ plan \in plans /\ names \subseteq covers[plan] /\ IsWhole(plan, names)
+    /\ LET change == [name \in names |-> contents[plan][name]] IN
+       IF \E name \in names : plan < fence[name]
+       THEN newest < MaxPlan /\ Draw(newest + 1) /\ Write(newest + 1, change)
+       ELSE UNCHANGED newest /\ Write(plan, change)
+    /\ UNCHANGED <<headVars, planVars, asOf, worldVars>>
+
+(* A planner seals a plan, and so permits what that plan would empty.      *)
+SealAndPermit(plan, commit, change, isAtomic) ==
+    /\ IF plan \in opened THEN UNCHANGED newest ELSE Draw(plan)
+    /\ opened' = opened \ {plan} /\ plans' = plans \cup {plan}
+    /\ IF commit = NoCommit THEN late' = late \ {plan} /\ UNCHANGED head
+       ELSE SawTheHead(plan) /\ Accept(commit)
+    /\ atomic' = IF isAtomic THEN atomic \cup {plan} ELSE atomic
+    /\ covers' = [covers EXCEPT ![plan] = DOMAIN change]
+    /\ contents' = [contents EXCEPT ![plan] = change @@ Nothing]
+    /\ commitOf' = [commitOf EXCEPT ![plan] = commit]
+    /\ permitted' = permitted \cup {name \in DOMAIN change : change[name] = {}}
+    /\ UNCHANGED <<nameVars, down>>
+
+\* CleanUp without its effects on `late` and `atomic`.
+DeletePlans(doomed) ==
+    /\ doomed \subseteq opened \cup plans
+    /\ opened' = opened \ doomed /\ plans' = plans \ doomed
+    /\ covers' = [plan \in doomed |-> {}] @@ covers
+    /\ contents' = [plan \in doomed |-> Nothing] @@ contents
+    /\ commitOf' = [plan \in doomed |-> NoCommit] @@ commitOf
+    /\ UNCHANGED <<newest, head, nameVars, worldVars>>
+
+(* Cleanup deletes some plans, and forgets which of the others are late.   *)
+CleanUpAndForgetLate(doomed) == DeletePlans(doomed) /\ late' = {} /\ atomic' = atomic \ doomed
+
+(* Cleanup deletes some plans, and forgets which of the others are atomic. *)
+CleanUpAndForgetAtomic(doomed) == DeletePlans(doomed) /\ late' = late \ doomed /\ atomic' = {}
 =============================================================================

@@ -29,7 +29,8 @@ class ProofIT {
     assertThat(proof.isComplete()).as(ProofText.of(proof, "holdfast check Holdfast")).isTrue();
     assertThat(proof.properties())
         .extracting(Proof.Property::name)
-        .contains("ForwardOnly", "NeverEmpty", "SafeCleanup", "NoDeadlock", "WholePlans");
+        .contains("ForwardOnly", "NeverEmpty", "SafeCleanup", "NoDeadlock", "WholePlans")
+        .contains("PlannedOrManual", "OnlyOperatorsPermit", "NoBlockedChange", "SealedPlansStay");
     assertThat(proof.extent().anySets()).contains("Names", "Addresses");
     assertThat(proof.extent().anyNumbers()).contains("MaxPlan", "MaxCommit");
     assertThat(proof.extent().fixed()).isEmpty();
@@ -41,7 +42,7 @@ class ProofIT {
   @Tag("thorough")
   Stream<DynamicTest> refutesEachFlawThatTlcFinds() {
     List<Check> flaws = Checks.matching("HoldfastWithout");
-    assertThat(flaws).hasSizeGreaterThan(10).allMatch(check -> check.set() == Check.Set.FAST);
+    assertThat(flaws).hasSizeGreaterThan(20).allMatch(check -> check.set() == Check.Set.FAST);
     return flaws.stream()
         .map(check -> DynamicTest.dynamicTest(check.configuration(), () -> refutes(check)));
   }
