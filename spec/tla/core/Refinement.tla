@@ -105,4 +105,23 @@ IsStep(isDirect) ==
 (* promises are proved for all runs from a state that satisfies the        *)
 (* invariant.                                                              *)
 IsStart == Holdfast!Inductive
+
+-----------------------------------------------------------------------------
+(* A model that refuses every command would pass IsStep, so promise 4      *)
+(* needs the other direction.  Where that promise says that Holdfast can   *)
+(* take a step, the detailed model must have a command that shows as this  *)
+(* step.                                                                   *)
+
+DuePlans == {plan \in DOMAIN front.sealed : Holdfast!IsDue(plan)}
+
+ShowsEnactment(plan) ==
+    /\ Holdfast!EnactPlan(plan, front.covers[plan])
+    /\ \A name \in front.covers[plan] : front'.answer[name] = front.contents[plan][name]
+
+ShowsOpening == Holdfast!OpenPlan(front'.newest)
+
+ShowsSealing(plan) == plan \in DOMAIN front'.sealed /\ IsStep(FALSE)
+
+ShowsPut(name, addresses) ==
+    Holdfast!WriteDirectly(front'.newest, name :> addresses) /\ front'.answer[name] = addresses
 =============================================================================

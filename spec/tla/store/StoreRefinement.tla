@@ -49,6 +49,25 @@ IsEnactment == \E g \in Sealed, es \in SUBSET Endpoints, mode \in Modes : EnactP
 (* that Holdfast has.                                                      *)
 RefinesHoldfast == R!IsStart /\ [][R!IsStep(~IsEnactment)]_front
 
+CanShow(Command, Step) == ENABLED (Command /\ R!Follow(Shown') /\ Step)
+
+(* Promise 4: the store can enact each plan that NoDeadlock of Holdfast    *)
+(* calls due, as long as the zone exists.                                  *)
+RefinesNoDeadlock ==
+    zone.exists => \A plan \in R!DuePlans :
+        CanShow(EnactPlan(plan \div 2, Covers(plan \div 2), "atomic"), R!ShowsEnactment(plan))
+
+(* Promise 4: the store can open a plan, seal it, and take a put, as       *)
+(* NoBlockedChange of Holdfast demands.  A deleted zone can be created     *)
+(* again.                                                                  *)
+RefinesNoBlockedChange ==
+    /\ \A g \in Open : Covers(g) # {} => CanShow(SealPlan(g), R!ShowsSealing(2 * g))
+    /\ lastGeneration < MaxGeneration =>
+          /\ CanShow(OpenPlan, R!ShowsOpening)
+          /\ IF zone.exists
+             THEN \A e \in Endpoints : CanShow(PutRecordSets(e), R!ShowsPut(e, {lastGeneration + 1}))
+             ELSE ENABLED CreateZone
+
 (* The store gives the contents of a late plan a new generation, so that   *)
 (* they pass the fence.  One _bug_ configuration puts this in the place of *)
 (* EnactPlan.                                                              *)
@@ -59,4 +78,8 @@ EnactUnderNewNumber(g, es, mode) ==
     /\ lastGeneration' = Store!Drawn
     /\ UNCHANGED <<plans, zone, stopVars, limitVars, leaveVars, outerVars>>
     /\ Witness({})
+
+(* A client writes a name directly, but only while the newest plan exists. *)
+(* One _bug_ configuration puts this in the place of PutRecordSets.        *)
+PutAfterNewestPlan(e) == ~HasStatus(lastGeneration, "cleaned") /\ Store!PutRecordSets(e) /\ Witness({})
 =============================================================================
