@@ -51,6 +51,9 @@ public final class Prover {
     void started(String action);
 
     default void found(Gap gap) {}
+
+    /// Gets each claim of steps 1 to 4, whether Z3 has proved it or not.
+    default void checked(Obligation obligation) {}
   }
 
   /// The action and the property that a step of the proof is about.
@@ -261,14 +264,21 @@ public final class Prover {
   private void show(Kind kind, Subject subject, String known, List<Claim> claims) {
     String all = Smt.and(claims.stream().map(Claim::formula).toList());
     if (claims.size() > 1 && check(known, Smt.not(all)) == Answer.UNSATISFIABLE) {
+      report(kind, subject, known, all, Answer.UNSATISFIABLE);
       return;
     }
     for (Claim claim : claims) {
       Answer answer = check(known, Smt.not(claim.formula()));
+      report(kind, subject, known, claim.formula(), answer);
       if (answer != Answer.UNSATISFIABLE) {
         addGap(kind, subject, claim.source(), answer == Answer.SATISFIABLE);
       }
     }
+  }
+
+  private void report(Kind kind, Subject subject, String known, String claim, Answer answer) {
+    String question = Smt.question(values.symbols().declarations(), Smt.and(known, Smt.not(claim)));
+    listener.checked(new Obligation(kind, subject.action(), subject.property(), question, answer));
   }
 
   /// One example is enough, and Z3 finds one soonest in the sizes of the configuration.

@@ -20,6 +20,11 @@ final class Smt {
         : "(" + operator + " " + String.join(" ", arguments) + ")";
   }
 
+  /// The text that asks a solver whether a formula can be true.
+  static String question(String declarations, String formula) {
+    return declarations + call("assert", formula);
+  }
+
   static String and(String... parts) {
     return and(List.of(parts));
   }

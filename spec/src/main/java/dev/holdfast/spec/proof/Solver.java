@@ -30,7 +30,7 @@ record Solver(int resourceLimit) {
       parameters.add("ctrl_c", false);
       com.microsoft.z3.Solver solver = z3.mkSimpleSolver();
       solver.setParameters(parameters);
-      solver.fromString(declarations + Smt.call("assert", formula));
+      solver.fromString(Smt.question(declarations, formula));
       return switch (solver.check()) {
         case SATISFIABLE -> Answer.SATISFIABLE;
         case UNSATISFIABLE -> Answer.UNSATISFIABLE;

@@ -64,6 +64,7 @@ final class Symbols {
   }
 
   /// An unknown value for a quantifier. SMT-LIB cannot quantify over functions, so it has arrays.
+  /// They are nested, because only Z3 knows arrays with several keys.
   Unknown bound(Type type) {
     List<String> binders = new ArrayList<>();
     Maker arrays =
@@ -73,8 +74,12 @@ final class Symbols {
             binders.add(Smt.call(name, sort));
             return _ -> name;
           }
-          binders.add(Smt.call(name, Smt.call("Array", joined(argumentSorts, List.of(sort)))));
-          return arguments -> Smt.call("select", joined(List.of(name), arguments));
+          String array = sort;
+          for (String key : argumentSorts.reversed()) {
+            array = Smt.call("Array", key, array);
+          }
+          binders.add(Smt.call(name, array));
+          return keys -> keys.stream().reduce(name, (outer, key) -> Smt.call("select", outer, key));
         };
     Value value = family(type, List.of(), arrays).apply(List.of());
     return new Unknown(value, binders);

@@ -8,6 +8,7 @@
 ///   [Values] has equality, membership and the other operations on values.
 /// - [Actions] finds the next state of an action.
 /// - [Solver] asks Z3, and [ProofText] prints the result.
+/// - [ObligationFiles] writes each [Obligation] as SMT-LIB, so that another solver can confirm it.
 ///
 /// Invariant: a property counts as proved only if Z3 has found the negation of each step of the
 /// induction unsatisfiable. A construct without a known translation is refused with its module and

@@ -6,6 +6,7 @@ import dev.holdfast.spec.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,20 +30,38 @@ class ProveCommandTest {
             settings.replaceFirst(
                 "(?s)INVARIANT.*", "PROPERTY ForwardOnly\nCHECK_DEADLOCK FALSE\n"));
 
-    Cli proof = Cli.run("check", "--prove", file.toString());
+    Path obligations = directory.resolve("obligations");
+    Cli proof = Cli.run("check", "--prove", file.toString(), "--smt-lib", obligations.toString());
 
     assertThat(proof.exitCode()).as("%s", proof).isEqualTo(1);
     assertThat(proof.out())
         .startsWith("Using " + file)
         .containsPattern("\nEnactPlan +NOT PROVED ")
         .contains("EnactPlan breaks ForwardOnly (Holdfast.tla, line ")
-        .contains("holdfast check %s --html counterexample.html".formatted(configuration));
+        .contains("holdfast check %s --html counterexample.html".formatted(configuration))
+        .contains("proof obligations to " + obligations);
+    assertThat(obligations).isDirectoryContaining("glob:**-EnactPlan-ForwardOnly.smt2");
 
     Path page = directory.resolve("counterexample.html");
     Cli tlc = Cli.run("check", configuration.toString(), "--html", page.toString());
 
     assertThat(tlc.exitCode()).as("%s", tlc).isEqualTo(1);
     assertThat(page).content().contains("EnactPlan");
+  }
+
+  @Test
+  void obligationsNeedAProofAndADirectoryWithoutEarlierOnes() throws IOException {
+    Path earlier = Files.writeString(directory.resolve("001-Init.smt2"), "earlier");
+
+    Cli alone = Cli.run("check", "--smt-lib", directory.toString());
+    Cli used = Cli.run("check", "--prove", "--smt-lib", directory.toString());
+    Cli file = Cli.run("check", "--prove", "--smt-lib", earlier.toString());
+
+    assertThat(alone.err()).contains("--smt-lib needs --prove");
+    assertThat(used.err()).contains("has .smt2 files already");
+    assertThat(file.err()).contains("is not a directory");
+    assertThat(List.of(alone, used, file)).extracting(Cli::exitCode).containsExactly(2, 1, 1);
+    assertThat(earlier).hasContent("earlier");
   }
 
   @Test

@@ -53,6 +53,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  holdfast check",
       "  holdfast check --prove",
+      "  holdfast check --prove --smt-lib obligations",
       "  holdfast check --list",
       "  holdfast check PlanEnactCleanUp",
       "  holdfast check --thorough Consensus",
@@ -93,6 +94,13 @@ public final class RunChecks implements Callable<Integer> {
               + " The solver Z3 does this by induction, and TLC does not run."
               + " The exit code is 0 only if the proof is complete.")
   private boolean prove;
+
+  @Option(
+      names = "--smt-lib",
+      paramLabel = "DIR",
+      description =
+          "With --prove, also write each proof obligation into this directory as an SMT-LIB file, so that another solver, such as cvc5, can confirm the proof.")
+  private Optional<Path> smtLib = Optional.empty();
 
   @Option(
       names = "--thorough",
@@ -212,6 +220,10 @@ public final class RunChecks implements Callable<Integer> {
       throw CommandException.usage(
           "A proof has no counterexample for --html to draw. If --prove fails, it prints the command that lets TLC find and draw one.");
     }
+    if (smtLib.isPresent() && !prove) {
+      throw CommandException.usage(
+          "--smt-lib needs --prove, as in 'holdfast check --prove --smt-lib obligations'.");
+    }
     if (seed.isPresent() && explore.isEmpty()) {
       throw CommandException.usage(
           "--seed needs --explore, as in 'holdfast check --explore 10m --seed 1'.");
@@ -246,7 +258,8 @@ public final class RunChecks implements Callable<Integer> {
     }
     name = name.map(this::current);
     if (prove) {
-      return Proving.run(name.orElse(Proving.FRONT_MODEL), spec.commandLine().getOut(), progress());
+      return Proving.run(
+          name.orElse(Proving.FRONT_MODEL), smtLib, spec.commandLine().getOut(), progress());
     }
     boolean isOne = !list && !thorough && !all;
     boolean isOwn =
