@@ -28,6 +28,12 @@ final class LinuxDatagramSocket implements DatagramSocket {
 
   static final int IPPROTO_IP = 0;
   private static final int IP_PKTINFO = 8;
+  private static final int IP_MTU_DISCOVER = 10;
+
+  /// The kernel then ignores the path MTU that it has learnt from ICMP for IPv4. That saves a
+  /// lookup for each response, and a forged ICMP message cannot make the node send fragments.
+  private static final int IP_PMTUDISC_OMIT = 5;
+
   private static final int IP_FREEBIND = 15;
   private static final int IPPROTO_IPV6 = 41;
   private static final int IPV6_RECVPKTINFO = 49;
@@ -69,6 +75,7 @@ final class LinuxDatagramSocket implements DatagramSocket {
       } else if (mayComeLater) {
         socket.setIntOpt(IPPROTO_IP, IP_FREEBIND, 1);
       }
+      ignorePathMtu(socket);
       socket.bind(address);
       DatagramBatch.block(socket.intValue());
       LinuxDatagramSocket bound = new LinuxDatagramSocket(socket, responder);
@@ -77,6 +84,14 @@ final class LinuxDatagramSocket implements DatagramSocket {
     } catch (IOException | RuntimeException unavailable) {
       socket.close();
       throw unavailable;
+    }
+  }
+
+  private static void ignorePathMtu(Socket socket) {
+    try {
+      socket.setIntOpt(IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_OMIT);
+    } catch (IOException unknown) {
+      LOG.debug("this kernel or sandbox lacks IP_PMTUDISC_OMIT", unknown);
     }
   }
 
