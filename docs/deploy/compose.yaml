@@ -2,7 +2,7 @@
 #
 #   podman-compose up -d
 #
-# The file needs compose.sh, compose-node.yaml and the directory plans beside it. HOLDFAST_IMAGE names another image than holdfast:latest.
+# The file needs compose.sh and the directories config and plans beside it. HOLDFAST_IMAGE names another image than holdfast:latest.
 name: holdfast
 
 x-container: &container
@@ -24,6 +24,7 @@ x-client: &client
     HOLDFAST_CERT_FILE: /data/certs/tls.crt
     HOLDFAST_KEY_FILE: /data/certs/tls.key
 
+# The nodes mount the directory of their settings. A mount of the file alone would keep showing the old file after an editor has replaced it.
 x-node: &node
   <<: *container
   depends_on: {setup: {condition: service_completed_successfully}}
@@ -55,21 +56,21 @@ services:
     <<: *node
     container_name: holdfast-n1
     command: [node, n1]
-    volumes: ["./compose.sh:/compose.sh:ro,z", "./compose-node.yaml:/etc/holdfast/node.yaml:ro,z", "n1:/data"]
+    volumes: ["./compose.sh:/compose.sh:ro,z", "./config:/etc/holdfast:ro,z", "n1:/data"]
     ports: ["127.0.0.1:7201:7201", "127.0.0.1:7211:5300/udp", "127.0.0.1:7211:5300/tcp", "127.0.0.1:7221:7301"]
 
   n2:
     <<: *node
     container_name: holdfast-n2
     command: [node, n2]
-    volumes: ["./compose.sh:/compose.sh:ro,z", "./compose-node.yaml:/etc/holdfast/node.yaml:ro,z", "n2:/data"]
+    volumes: ["./compose.sh:/compose.sh:ro,z", "./config:/etc/holdfast:ro,z", "n2:/data"]
     ports: ["127.0.0.1:7202:7201", "127.0.0.1:7212:5300/udp", "127.0.0.1:7212:5300/tcp", "127.0.0.1:7222:7301"]
 
   n3:
     <<: *node
     container_name: holdfast-n3
     command: [node, n3]
-    volumes: ["./compose.sh:/compose.sh:ro,z", "./compose-node.yaml:/etc/holdfast/node.yaml:ro,z", "n3:/data"]
+    volumes: ["./compose.sh:/compose.sh:ro,z", "./config:/etc/holdfast:ro,z", "n3:/data"]
     ports: ["127.0.0.1:7203:7201", "127.0.0.1:7213:5300/udp", "127.0.0.1:7213:5300/tcp", "127.0.0.1:7223:7301"]
 
   # Grants the roles and creates the example zone at the first start. Then it stays, for: podman exec holdfast-admin holdfast ...
