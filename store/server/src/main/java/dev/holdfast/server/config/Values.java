@@ -1,5 +1,6 @@
 package dev.holdfast.server.config;
 
+import dev.holdfast.dns.textfile.LookalikeBlanks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,7 +107,11 @@ final class Values {
     try {
       value.key().kind().parse(value.text(), value.directory());
     } catch (IllegalArgumentException wrong) {
-      problems.add(new Problem(value.origin(), value.path(), wrong.getMessage()));
+      problems.add(
+          new Problem(
+              value.origin(),
+              value.path(),
+              wrong.getMessage() + LookalikeBlanks.in(value.text()).orElse("")));
     }
   }
 

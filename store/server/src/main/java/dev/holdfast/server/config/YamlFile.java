@@ -1,6 +1,7 @@
 package dev.holdfast.server.config;
 
 import dev.holdfast.dns.textfile.BoundedYaml;
+import dev.holdfast.dns.textfile.LookalikeBlanks;
 import dev.holdfast.dns.textfile.NearestKey;
 import dev.holdfast.dns.textfile.TextFile;
 import java.io.IOException;
@@ -101,7 +102,13 @@ final class YamlFile {
       return node;
     } catch (MarkedYamlEngineException wrong) {
       int line = wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
-      problem(line, "", "is not valid YAML: " + wrong.getProblem());
+      String hint =
+          wrong
+              .getProblemMark()
+              .flatMap(LookalikeBlanks::near)
+              .or(() -> wrong.getContextMark().flatMap(LookalikeBlanks::near))
+              .orElse("");
+      problem(line, "", "is not valid YAML: " + wrong.getProblem() + hint);
     } catch (YamlEngineException wrong) {
       problem(0, "", "is not valid YAML: " + wrong.getMessage());
     }
@@ -111,7 +118,7 @@ final class YamlFile {
   private void section(Node node, String path) {
     sectionLines.put(path, lineOf(node));
     if (!(node instanceof MappingNode mapping)) {
-      problem(lineOf(node), path, "must contain lines of the form `key: value`");
+      problem(lineOf(node), path, "must contain lines of the form `key: value`" + hint(node));
       return;
     }
     Set<String> seen = new HashSet<>();
@@ -121,7 +128,10 @@ final class YamlFile {
       } else if (!seen.add(key.getValue())) {
         problem(lineOf(key), pathTo(path, key), "is given twice");
       } else if (!Keys.wordsIn(path).contains(key.getValue())) {
-        problem(lineOf(key), pathTo(path, key), unknown(key.getValue(), Keys.wordsIn(path)));
+        problem(
+            lineOf(key),
+            pathTo(path, key),
+            unknown(key.getValue(), Keys.wordsIn(path)) + hint(key));
       } else {
         entry(pathTo(path, key), key, entry.getValueNode());
       }
@@ -140,7 +150,7 @@ final class YamlFile {
 
   private void list(String path, ScalarNode word, Node node) {
     if (!(node instanceof SequenceNode sequence)) {
-      problem(lineOf(word), path, "must be a list, `- key: value`");
+      problem(lineOf(word), path, "must be a list, `- key: value`" + hint(node));
       return;
     }
     for (int i = 0; i < sequence.getValue().size(); i++) {
@@ -173,6 +183,12 @@ final class YamlFile {
     return NearestKey.of(word, known)
         .map("is an unknown key; did you mean '%s'?"::formatted)
         .orElse("is an unknown key; the keys here are " + String.join(", ", known));
+  }
+
+  private static String hint(Node node) {
+    return node instanceof ScalarNode scalar
+        ? LookalikeBlanks.in(scalar.getValue()).orElse("")
+        : "";
   }
 
   private void problem(int line, String key, String reason) {

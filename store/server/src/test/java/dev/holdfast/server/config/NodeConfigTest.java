@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: a configuration is either read correctly, or refused with all its errors at once, each
 /// with its line.
@@ -331,5 +333,20 @@ class NodeConfigTest {
     assertThatThrownBy(() -> load("cluster: [")).hasMessageContaining(": is not valid YAML: ");
     assertThatThrownBy(() -> NodeConfig.load(directory.resolve("none.yaml")))
         .hasMessageEndingWith("none.yaml: cannot be read: there is no such file");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dns:\n  identity:\u00a0auto\n  version: auto\n",
+        "dns:\n  identity:\u00a0auto\n",
+        "dns:\n\u00a0\u00a0identity: auto\n",
+        "cluster: one\nnode:\u00a0n1\n\n\n\ndata: data\n",
+        "dns:\n  max_age: 30s\u00a0\n",
+        "dns:\n  notify:\n    - 127.0.0.1:53\u00a0key ns2\n",
+        "members:\n  -\u00a0id:\u00a0n1\n"
+      })
+  void anErrorNamesAnInvisibleCharacter(String text) {
+    assertThatThrownBy(() -> load(text)).hasMessageContaining("invisible character (U+00A0)");
   }
 }

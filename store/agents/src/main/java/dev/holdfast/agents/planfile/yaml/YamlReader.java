@@ -1,11 +1,11 @@
 package dev.holdfast.agents.planfile.yaml;
 
+import dev.holdfast.dns.textfile.LookalikeBlanks;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -330,47 +330,5 @@ public final class YamlReader {
 
   private int line(Event event) {
     return event.getStartMark().orElseThrow().getLine() + 1 + linesBefore;
-  }
-
-  /// Finds characters that look like a space or are invisible, but that YAML does not treat as
-  /// spaces. They come with text that is pasted from web pages and word processors.
-  private static final class LookalikeBlanks {
-
-    private LookalikeBlanks() {}
-
-    /// A hint to append to an error message, if the line of `mark` or the line before it has such a
-    /// character.
-    static Optional<String> near(Mark mark) {
-      int[] text = mark.getBuffer();
-      int from = lineStart(text, Math.max(0, lineStart(text, mark.getPointer()) - 1));
-      return Arrays.stream(text, from, Math.min(text.length, lineEnd(text, mark.getPointer())))
-          .filter(LookalikeBlanks::isOdd)
-          .mapToObj(character ->
-              "; this line or the one before has an unusual space or an invisible character (U+%04X); replace it"
-                  .formatted(character))
-          .findFirst();
-    }
-
-    private static int lineStart(int[] text, int at) {
-      int start = Math.min(at, text.length);
-      while (start > 0 && text[start - 1] != '\n') {
-        start--;
-      }
-      return start;
-    }
-
-    private static int lineEnd(int[] text, int at) {
-      int end = at;
-      while (end < text.length && text[end] != '\n') {
-        end++;
-      }
-      return end;
-    }
-
-    private static boolean isOdd(int character) {
-      return character >= 0x80
-          && (Character.getType(character) == Character.SPACE_SEPARATOR
-              || Character.getType(character) == Character.FORMAT);
-    }
   }
 }
