@@ -13,6 +13,8 @@ import dev.holdfast.v1.ListSecondariesRequest;
 import dev.holdfast.v1.ListSecondariesResponse;
 import dev.holdfast.v1.ListZonesRequest;
 import dev.holdfast.v1.ListZonesResponse;
+import dev.holdfast.v1.NotifySecondariesRequest;
+import dev.holdfast.v1.NotifySecondariesResponse;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.Secondary;
@@ -90,6 +92,13 @@ public final class ZoneClient {
                     .build()),
         ListSecondariesResponse::getSecondariesList,
         ListSecondariesResponse::getNextPageToken);
+  }
+
+  /// Sends a NOTIFY for the zone to each of its secondaries, and waits for their responses.
+  public NotifySecondariesResponse notifySecondaries(String zone) {
+    return calls.read(
+        ZoneServiceGrpc.getNotifySecondariesMethod(),
+        NotifySecondariesRequest.newBuilder().setZone(zone).build());
   }
 
   /// Starts a consistent export of the whole zone. The caller must close the result.

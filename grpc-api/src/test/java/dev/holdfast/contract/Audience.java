@@ -13,6 +13,7 @@ enum Audience {
       GetRecordSets ListRecordSets GetHistory PutRecordSets DeleteRecordSets Transact GiveBack
       WatchRecordSets
       CreateZone ImportZone GetZone ListZones DeleteZone SetHistoryLimit ListSecondaries ExportZone
+      NotifySecondaries
       OpenPlan StageRecordSets SealPlan GetPlan ListPlans DiffPlan EnactPlan RollBack
       PreviewRollBack AbandonPlan WatchPlans PreviewPlan
       Explain ListConditions ListBackends ListDrift ForgetPlanner ReadTraffic

@@ -45,6 +45,12 @@ record PowerDnsDatabase(Path directory) {
     }
   }
 
+  /// Creates the database of an autosecondary, which has no zone yet.
+  void createFor(String primary, String nameServer) throws IOException, InterruptedException {
+    createTables();
+    utility("add-autoprimary", primary, nameServer);
+  }
+
   private void createTables() throws IOException, InterruptedException {
     Program.of("sqlite3", directory.resolve("database").toString(), ".read " + SCHEMA)
         .in(directory)

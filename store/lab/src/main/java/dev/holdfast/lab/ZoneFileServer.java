@@ -196,6 +196,20 @@ public final class ZoneFileServer implements AutoCloseable {
     return start(Kind.GDNSD, directory, new TreeMap<>(Map.of(apex, zoneText)), plugins, launcher);
   }
 
+  /// Starts PowerDNS without zones. It adds each zone for which `primary` sends a NOTIFY, if the
+  /// zone has `nameServer` among its NS records. It reaches its primaries only at port 53.
+  public static ZoneFileServer autosecondary(
+      Path directory, int port, String primary, String nameServer, List<String> launcher)
+      throws IOException, InterruptedException {
+    Files.createDirectories(directory);
+    Files.writeString(
+        directory.resolve("pdns.conf"),
+        Kind.POWERDNS.configuration().formatted(directory, port)
+            + "secondary=yes\nautosecondary=yes\nxfr-cycle-interval=1\n");
+    new PowerDnsDatabase(directory).createFor(primary, nameServer);
+    return launch(Kind.POWERDNS, directory, port, launcher);
+  }
+
   private static ZoneFileServer start(
       Kind kind,
       Path directory,
@@ -218,6 +232,11 @@ public final class ZoneFileServer implements AutoCloseable {
       Files.move(directory.resolve("config"), directory.resolve("pdns.conf"));
       new PowerDnsDatabase(directory).load(zones);
     }
+    return launch(kind, directory, port, launcher);
+  }
+
+  private static ZoneFileServer launch(Kind kind, Path directory, int port, List<String> launcher)
+      throws IOException {
     List<String> command = new ArrayList<>(launcher);
     command.add(kind.program());
     command.addAll(kind.arguments(directory));

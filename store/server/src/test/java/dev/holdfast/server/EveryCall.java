@@ -223,6 +223,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("MembershipService/PromoteMember", Role.ADMIN, Where.STORE, ""),
         of("MembershipService/RemoveMember", Role.ADMIN, Where.STORE, ""),
         of("MembershipService/TransferLeadership", Role.ADMIN, Where.STORE, ""),
+        of("ZoneService/NotifySecondaries", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
         of("ZoneService/ListSecondaries", Role.READER, Where.STORE, ""),
         of("ClusterService/Status", Role.READER, Where.ANYWHERE, ""),
         of("BackendService/ReportBackends", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),

@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
       ExportZone.class,
       ListZones.class,
       ListSecondaries.class,
+      NotifySecondaries.class,
       SetSoa.class,
       KeepHistory.class,
       SignZone.class,

@@ -1,6 +1,7 @@
 package dev.holdfast.dns.transfer;
 
 import dev.holdfast.access.Token;
+import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.lookup.SoaSet;
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.dns.tsig.DnsjavaKey;
@@ -10,7 +11,9 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -43,7 +47,7 @@ public final class SecondaryClient {
   private final TsigKeys keys;
 
   /// @param sources the addresses to send from, because secondaries accept messages only from their
-  ///   primaries. Each secondary gets the first one of its address family
+  ///   primaries. A secondary without a source of its own gets the first one of its address family
   /// @param keys the keys that sign messages
   public SecondaryClient(List<InetAddress> sources, TsigKeys keys) {
     this.sources = List.copyOf(sources);
@@ -147,9 +151,13 @@ public final class SecondaryClient {
       }
       resolver.setTSIGKey(DnsjavaKey.of(key.get()));
     }
+    Optional<String> problem = secondary.source().flatMap(SecondaryClient::sourceProblem);
+    if (problem.isPresent()) {
+      return CompletableFuture.failedFuture(new IllegalStateException(problem.get()));
+    }
     resolver.setTimeout(TIMEOUT);
     resolver.setEDNS(-1);
-    sources.stream()
+    Stream.concat(secondary.source().stream(), sources.stream())
         .filter(it -> it.getClass().isInstance(secondary.address().getAddress()))
         .findFirst()
         .filter(it -> !it.isAnyLocalAddress())
@@ -162,6 +170,18 @@ public final class SecondaryClient {
           }
           return response;
         });
+  }
+
+  /// Why this machine cannot send from `source`; empty if it can. dnsjava would try a thousand
+  /// ports, and then blame the ports.
+  public static Optional<String> sourceProblem(InetAddress source) {
+    try (DatagramSocket _ = new DatagramSocket(0, source)) {
+      return Optional.empty();
+    } catch (SocketException failure) {
+      return Optional.of(
+          "the node cannot send from the source address %s: %s"
+              .formatted(HostAndPort.text(source), failure.getMessage()));
+    }
   }
 
   /// A response whose code is not NOERROR.
@@ -183,6 +203,10 @@ public final class SecondaryClient {
   /// A secondary answers SERVFAIL for a zone that it knows but has not copied, or that has expired.
   static boolean lacksCopy(Throwable failure) {
     return cause(failure) instanceof ErrorResponse response && response.rcode == Rcode.SERVFAIL;
+  }
+
+  static boolean isErrorResponse(Throwable failure) {
+    return cause(failure) instanceof ErrorResponse;
   }
 
   /// Whether no response has come.

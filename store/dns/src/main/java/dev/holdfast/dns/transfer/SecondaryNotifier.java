@@ -1,5 +1,6 @@
 package dev.holdfast.dns.transfer;
 
+import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.dns.transfer.Secondary.State;
@@ -19,14 +20,20 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -38,6 +45,16 @@ import java.util.function.Supplier;
 ///
 /// There is one entry for each zone and secondary, so changes merge while a message waits. NOTIFY
 /// is repeated with growing pauses.
+///
+/// All NOTIFY messages share one rate limit, and take their turns in this order:
+///
+/// 1. those that an operator has requested;
+/// 2. those for a change;
+/// 3. *announcements*, one after each query that has not told the serial. A PowerDNS autosecondary
+///    refuses queries for a zone until a NOTIFY makes it add the zone.
+///
+/// Announcements come last, or else a dead secondary with thousands of zones would delay every
+/// change at the others. They have a queue of their own, so the queries keep their schedule.
 public final class SecondaryNotifier implements AutoCloseable {
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -65,9 +82,18 @@ public final class SecondaryNotifier implements AutoCloseable {
   private final Function<DomainName, List<SecondaryAddress>> secondaries;
   private final Function<DomainName, Optional<Serial>> catalogLimit;
   private final SecondaryClient client;
-  private final Map<String, Entry> entries = new TreeMap<>();
+  private final SortedMap<String, Entry> entries = new TreeMap<>();
   private final TreeSet<Entry> due =
       new TreeSet<>(Comparator.comparingLong(Entry::due).thenComparing(entry -> entry.id));
+
+  /// A new zone does not wait for the zones that a secondary has ignored many times.
+  private final TreeSet<Entry> announcements =
+      new TreeSet<>(
+          Comparator.<Entry>comparingInt(entry -> entry.announced)
+              .thenComparing(entry -> entry.isSilent)
+              .thenComparing(entry -> entry.id));
+
+  private final SequencedMap<Entry, CompletableFuture<Notified>> requested = new LinkedHashMap<>();
   private final Thread thread;
   private Zones last = Zones.NONE;
   private long nextNotify = System.nanoTime();
@@ -91,6 +117,11 @@ public final class SecondaryNotifier implements AutoCloseable {
     this.thread = RepeatedWork.thread("notifying secondaries", () -> !closed, this::run);
   }
 
+  /// The result of a NOTIFY that an operator has requested.
+  ///
+  /// @param problem empty if the secondary has acknowledged the message
+  public record Notified(InetSocketAddress address, Serial serial, String problem) {}
+
   /// One zone at one secondary.
   private static final class Entry {
     private final String id;
@@ -103,14 +134,21 @@ public final class SecondaryNotifier implements AutoCloseable {
     /// When the last query was sent, or when the copy was last current.
     private long asked;
 
+    /// The announcements since the secondary last told its serial.
+    private int announced;
+
+    /// Whether the last failed query got no response.
+    private boolean isSilent;
+
     Entry(Zone zone, SecondaryAddress address, long now) {
       this.id = id(zone.name(), address);
       this.copy = new ZoneCopy(zone, now);
       this.address = address;
     }
 
+    /// Has the host as it is listed, so that an entry outlives the addresses of its host name.
     static String id(DomainName zone, SecondaryAddress address) {
-      return zone + " " + address.address();
+      return zone + " " + HostAndPort.of(address.address());
     }
 
     long due() {
@@ -129,20 +167,51 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// Reads the secondaries of all zones again. Those that stay keep their state.
   public synchronized void reconfigure() {
     for (Entry entry : List.copyOf(entries.values())) {
-      DomainName apex = entry.copy.zone().name();
-      Optional<SecondaryAddress> listed =
-          secondaries.apply(apex).stream()
-              .filter(address -> Entry.id(apex, address).equals(entry.id))
-              .findFirst();
-      if (listed.isEmpty()) {
-        remove(entry.id);
-      } else if (!listed.get().equals(entry.address)) {
-        entry.address = listed.get();
-        entry.attempts = 0;
+      SecondaryAddress before = entry.address;
+      if (isStillListed(entry) && !entry.address.equals(before)) {
         schedule(entry, System.nanoTime());
       }
     }
     last.all().forEach(zone -> changed(zone.name(), Optional.of(zone), System.nanoTime()));
+  }
+
+  /// Gives the entry the present address of its secondary, or removes it. A host name may have
+  /// moved out of the networks of a private zone.
+  private boolean isStillListed(Entry entry) {
+    DomainName apex = entry.copy.zone().name();
+    Optional<SecondaryAddress> listed =
+        secondaries.apply(apex).stream()
+            .filter(address -> Entry.id(apex, address).equals(entry.id))
+            .findFirst();
+    if (listed.isEmpty()) {
+      remove(entry);
+    } else if (!listed.get().equals(entry.address)) {
+      entry.address = listed.get();
+      entry.attempts = 0;
+    }
+    return listed.isPresent();
+  }
+
+  /// Sends one NOTIFY for the zone to each of its secondaries, also to those that are current.
+  ///
+  /// @return the results to come; empty if this node is not the one that notifies
+  public synchronized Optional<List<CompletableFuture<Notified>>> request(DomainName apex) {
+    if (!active.getAsBoolean()) {
+      return Optional.empty();
+    }
+    long now = System.nanoTime();
+    followZones(now);
+    changed(apex, last.find(apex), now);
+    return Optional.of(
+        entriesOf(apex).stream()
+            .filter(this::isStillListed)
+            .map(entry -> requested.computeIfAbsent(entry, _ -> new CompletableFuture<>()))
+            .toList());
+  }
+
+  /// The text of a name has no space, and `!` follows the space.
+  private List<Entry> entriesOf(DomainName apex) {
+    return List.copyOf(entries.subMap(apex + " ", apex + "!").values());
   }
 
   private void run() {
@@ -152,25 +221,62 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// @return whether there are secondaries to notify
   private synchronized boolean step(long now) {
     if (!active.getAsBoolean()) {
-      entries.clear();
-      due.clear();
+      List.copyOf(entries.values()).forEach(this::remove);
       last = Zones.NONE;
       return false;
     }
+    followZones(now);
+    while (!requested.isEmpty() && mayNotify(now)) {
+      Map.Entry<Entry, CompletableFuture<Notified>> next = requested.pollFirstEntry();
+      sendRequested(next.getKey(), next.getValue(), now);
+    }
+    while (!due.isEmpty() && due.first().due - now <= 0) {
+      Entry entry = due.first();
+      if (entry.notify && !mayNotify(now)) {
+        schedule(entry, nextNotify);
+      } else if (isStillListed(entry)) {
+        send(entry, now);
+      }
+    }
+    while (!announcements.isEmpty() && mayNotify(now)) {
+      Entry entry = announcements.removeFirst();
+      if (isStillListed(entry)) {
+        entry.announced++;
+        sendNotify(entry, now).whenComplete((_, failure) -> announced(entry, failure));
+      }
+    }
+    return !entries.isEmpty();
+  }
+
+  private void followZones(long now) {
     Zones next = zones.get();
     if (next != last) {
       ZonesDelta.between(last, next).changes().forEach(change -> follow(change, now));
       last = next;
     }
-    while (!due.isEmpty() && due.first().due - now <= 0) {
-      Entry entry = due.first();
-      if (entry.notify && nextNotify - now > 0) {
-        schedule(entry, nextNotify);
-      } else {
-        send(entry, now);
-      }
-    }
-    return !entries.isEmpty();
+  }
+
+  private boolean mayNotify(long now) {
+    return nextNotify - now <= 0;
+  }
+
+  private CompletionStage<?> sendNotify(Entry entry, long now) {
+    announcements.remove(entry);
+    nextNotify = Math.max(nextNotify, now - TimeUnit.SECONDS.toNanos(1)) + BETWEEN_NOTIFIES_NANOS;
+    return client.notify(entry.copy.zone(), entry.address);
+  }
+
+  /// The queries begin anew, so that the list soon shows what the NOTIFY has achieved.
+  private void sendRequested(Entry entry, CompletableFuture<Notified> result, long now) {
+    InetSocketAddress address = entry.address.address();
+    Serial serial = entry.copy.zone().serial();
+    entry.attempts = 0;
+    schedule(entry, now + pause(entry));
+    sendNotify(entry, now)
+        .whenComplete((_, failure) ->
+            result.complete(
+                new Notified(
+                    address, serial, failure == null ? "" : SecondaryClient.reason(failure))));
   }
 
   private void follow(ZoneChange change, long now) {
@@ -193,12 +299,12 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// A new entry begins with a query for the serial and not with NOTIFY, because after a change of
   /// leader most secondaries are up to date.
   private void changed(DomainName apex, Optional<Zone> zone, long now) {
+    if (zone.isEmpty()) {
+      entriesOf(apex).forEach(this::remove);
+      return;
+    }
     for (SecondaryAddress address : secondaries.apply(apex)) {
       String id = Entry.id(apex, address);
-      if (zone.isEmpty()) {
-        remove(id);
-        continue;
-      }
       Entry entry = entries.get(id);
       if (entry == null) {
         entry = new Entry(zone.get(), address, now);
@@ -215,10 +321,17 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
   }
 
-  private void remove(String id) {
-    Entry removed = entries.remove(id);
-    if (removed != null) {
-      due.remove(removed);
+  private void remove(Entry entry) {
+    entries.remove(entry.id);
+    due.remove(entry);
+    announcements.remove(entry);
+    CompletableFuture<Notified> unsent = requested.remove(entry);
+    if (unsent != null) {
+      unsent.complete(
+          new Notified(
+              entry.address.address(),
+              entry.copy.zone().serial(),
+              "the message was not sent, because the leader, the zone or dns.notify has changed"));
     }
   }
 
@@ -234,10 +347,7 @@ public final class SecondaryNotifier implements AutoCloseable {
     boolean ask = !entry.notify || now - entry.asked > MAX_UNASKED_NANOS;
     if (entry.notify) {
       entry.notify = false;
-      nextNotify = Math.max(nextNotify, now - TimeUnit.SECONDS.toNanos(1)) + BETWEEN_NOTIFIES_NANOS;
-      client
-          .notify(zone, entry.address)
-          .whenComplete((_, failure) -> notified(entry, zone.serial(), failure));
+      sendNotify(entry, now).whenComplete((_, failure) -> notified(entry, zone.serial(), failure));
     }
     if (ask) {
       entry.asked = now;
@@ -269,6 +379,13 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
   }
 
+  private synchronized void announced(Entry entry, Throwable failure) {
+    entry.copy.announced(
+        failure != null && SecondaryClient.isErrorResponse(failure)
+            ? SecondaryClient.reason(failure)
+            : "");
+  }
+
   private synchronized void answered(
       Entry entry, SecondaryClient.AnsweredSoa soa, Throwable failure) {
     if (entries.get(entry.id) != entry) {
@@ -276,6 +393,8 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
     long now = System.nanoTime();
     Optional<Serial> limit = catalogLimit.apply(entry.copy.zone().name());
+    // The order of the queue depends on the fields that change below.
+    announcements.remove(entry);
     if (failure != null) {
       boolean refusedCatalog = limit.isPresent() && SecondaryClient.isRefusal(failure);
       entry.copy.queryFailed(SecondaryClient.reason(failure), refusedCatalog, now);
@@ -283,8 +402,13 @@ public final class SecondaryNotifier implements AutoCloseable {
       entry.notify |= refusedCatalog;
       // Without a NOTIFY, a secondary whose first transfer was refused waits for its own retry.
       entry.notify |= SecondaryClient.lacksCopy(failure);
+      entry.isSilent = SecondaryClient.isSilence(failure);
+      if (!entry.notify) {
+        announcements.add(entry);
+      }
       return;
     }
+    entry.announced = 0;
     entry.copy.answered(soa, limit, now);
     entry.notify = entry.copy.state() == State.BEHIND;
     if (entry.copy.state() == State.CURRENT) {

@@ -28,6 +28,7 @@ final class ZoneCopy {
   private boolean refusesCatalogQueries;
   private String queryProblem = "";
   private String notifyProblem = "";
+  private String announcementProblem = "";
   private long differsSinceNanos;
   private Serial awaited;
 
@@ -59,6 +60,7 @@ final class ZoneCopy {
     answer = Optional.of(soa);
     catalogLimit = limit;
     queryProblem = "";
+    announcementProblem = "";
     refusesCatalogQueries = false;
     if (state() == State.CURRENT) {
       notifyProblem = "";
@@ -84,6 +86,11 @@ final class ZoneCopy {
     beginDelayIfFine(nowNanos);
     acknowledged = Optional.empty();
     notifyProblem = reason;
+  }
+
+  /// @param problem the error response to a NOTIFY that followed a failed query; empty if none came
+  void announced(String problem) {
+    announcementProblem = problem;
   }
 
   private void beginDelayIfFine(long nowNanos) {
@@ -127,6 +134,11 @@ final class ZoneCopy {
     if (state().isFine()) {
       return "";
     }
-    return notifyProblem.isEmpty() ? queryProblem : notifyProblem;
+    if (!notifyProblem.isEmpty()) {
+      return notifyProblem;
+    }
+    return queryProblem.isEmpty() || announcementProblem.isEmpty()
+        ? queryProblem
+        : queryProblem + ", and " + announcementProblem;
   }
 }

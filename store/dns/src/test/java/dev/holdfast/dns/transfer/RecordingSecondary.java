@@ -25,6 +25,12 @@ final class RecordingSecondary implements AutoCloseable {
   /// The serial of a secondary that has no copy, and answers SERVFAIL.
   static final long NO_COPY = -1;
 
+  /// The serial of a secondary that lacks the zone, and answers REFUSED.
+  static final long NO_ZONE = -2;
+
+  /// The serial of a secondary that drops queries.
+  static final long SILENT = -3;
+
   private static final Name HOST = Name.fromConstantString("ns1.example.");
 
   private final DatagramSocket socket =
@@ -56,6 +62,9 @@ final class RecordingSecondary implements AutoCloseable {
         DatagramPacket packet = new DatagramPacket(new byte[512], 512);
         socket.receive(packet);
         Message request = new Message(Arrays.copyOf(packet.getData(), packet.getLength()));
+        if (serial == SILENT && request.getHeader().getOpcode() == Opcode.QUERY) {
+          continue;
+        }
         byte[] response = answer(request).toWire();
         socket.send(new DatagramPacket(response, response.length, packet.getSocketAddress()));
       }
@@ -75,6 +84,8 @@ final class RecordingSecondary implements AutoCloseable {
       notifies.add(request);
     } else if (serial == NO_COPY) {
       response.getHeader().setRcode(Rcode.SERVFAIL);
+    } else if (serial == NO_ZONE) {
+      response.getHeader().setRcode(Rcode.REFUSED);
     } else {
       Name zone = request.getQuestion().getName();
       response.addRecord(

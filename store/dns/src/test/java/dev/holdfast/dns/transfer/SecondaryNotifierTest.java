@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
@@ -13,10 +14,12 @@ import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +37,11 @@ import org.xbill.DNS.Section;
 
 class SecondaryNotifierTest {
 
+  private static final DomainName ZONE = DomainName.of("example.");
+
   private final AtomicReference<Zones> zones = new AtomicReference<>(atSerial(1));
   private final AtomicReference<List<SecondaryAddress>> listed = new AtomicReference<>();
+  private final AtomicReference<List<SecondaryAddress>> others = new AtomicReference<>(List.of());
   private RecordingSecondary secondary;
   private SecondaryNotifier notifier;
 
@@ -47,7 +53,7 @@ class SecondaryNotifierTest {
         new SecondaryNotifier(
                 zones::get,
                 () -> true,
-                _ -> listed.get(),
+                zone -> (zone.equals(ZONE) ? listed : others).get(),
                 _ -> Optional.empty(),
                 new SecondaryClient(List.of(InetAddress.getLoopbackAddress()), TsigKeys.NONE))
             .start();
@@ -131,6 +137,89 @@ class SecondaryNotifierTest {
       await().atMost(TestTimeouts.WAIT).until(() -> !added.notifies().isEmpty());
       assertThat(serial(added.notifies().getFirst())).isEqualTo(1);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {RecordingSecondary.NO_ZONE, RecordingSecondary.SILENT})
+  void announcesAZoneWithBackoffWhileItsSerialIsUnknown(long behaviour) throws Exception {
+    try (RecordingSecondary added = new RecordingSecondary(behaviour)) {
+      long start = System.nanoTime();
+      list(added);
+      notifier.reconfigure();
+
+      await().atMost(TestTimeouts.WAIT).until(() -> added.notifies().size() >= 4);
+      assertThat(Duration.ofNanos(System.nanoTime() - start))
+          .as("three pauses that double")
+          .isGreaterThan(Duration.ofMillis(200 + 400 + 800));
+    }
+  }
+
+  @Test
+  void announcementsKeepTheRateLimitAndLetAChangePass() throws Exception {
+    try (RecordingSecondary lacking = new RecordingSecondary(RecordingSecondary.NO_ZONE)) {
+      Zones many = atSerial(1);
+      Zone model = many.all().iterator().next();
+      for (int i = 0; i < 600; i++) {
+        DomainName name = DomainName.of("a%d.".formatted(i));
+        many = many.with(Zone.create(name, model.soa(), 0, FloorsBelow.NONE));
+      }
+      long start = System.nanoTime();
+      others.set(List.of(new SecondaryAddress(lacking.address(), Optional.empty())));
+      zones.set(many);
+      await().atMost(TestTimeouts.WAIT).until(() -> lacking.notifies().size() > 30);
+
+      zones.set(many.with(model.with(Serial.of(2))));
+      await().atMost(TestTimeouts.WAIT).until(() -> !secondary.notifies().isEmpty());
+      int announced = lacking.notifies().size();
+      long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+      assertThat(announced).isLessThan(500).isLessThanOrEqualTo(20 * (int) (seconds + 2) + 1);
+    }
+  }
+
+  @Test
+  void sendsARequestedNotifyToASecondaryThatIsCurrent() {
+    assertThat(request()).containsExactly("");
+    assertThat(secondary.notifies()).hasSize(1);
+    assertThat(notifier.secondaries().getFirst().state()).isEqualTo(Secondary.State.CURRENT);
+  }
+
+  @Test
+  void aSourceAddressThatTheMachineLacksIsNamed() {
+    Optional<InetAddress> foreign = Optional.of(InetAddress.ofLiteral("192.0.2.1"));
+    listed.set(List.of(new SecondaryAddress(secondary.address(), Optional.empty(), foreign)));
+    assertThat(request().getFirst())
+        .startsWith("the node cannot send from the source address 192.0.2.1");
+  }
+
+  @Test
+  void aHostNameHasOneRowWhateverItsAddressesWere() throws Exception {
+    int port = secondary.address().getPort();
+    listAt(InetSocketAddress.createUnresolved("ns2.example", port));
+    notifier.reconfigure();
+    zones.set(atSerial(2));
+    secondary.setSerial(2);
+
+    byte[] loopback = secondary.address().getAddress().getAddress();
+    listAt(new InetSocketAddress(InetAddress.getByAddress("ns2.example", loopback), port));
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() ->
+            assertThat(notifier.secondaries())
+                .extracting(Secondary::state)
+                .containsExactly(Secondary.State.CURRENT));
+
+    listAt(InetSocketAddress.createUnresolved("ns2.example", port));
+    zones.set(Zones.NONE);
+    await().atMost(TestTimeouts.WAIT).until(() -> notifier.secondaries().isEmpty());
+  }
+
+  private void listAt(InetSocketAddress address) {
+    listed.set(List.of(new SecondaryAddress(address, Optional.empty())));
+  }
+
+  /// Returns the problem at each secondary.
+  private List<String> request() {
+    return notifier.request(ZONE).orElseThrow().stream().map(it -> it.join().problem()).toList();
   }
 
   @Test

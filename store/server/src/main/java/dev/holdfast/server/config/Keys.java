@@ -323,7 +323,9 @@ final class Keys {
           ValueTypes.list(ValueTypes.forZone(ValueTypes.KEYED_ADDRESS)),
           "The secondary servers that get a NOTIFY message when a zone changes. An entry"
               + " applies to all zones, unless it starts with the name of one. With `key ns2`,"
-              + " the TSIG key `ns2` signs the messages. The list must be the same on all nodes.");
+              + " the TSIG key `ns2` signs the messages. With `source 192.0.2.1`, they come from that"
+              + " address of the node, and not from its DNS address. Except for the source"
+              + " addresses, the list must be the same on all nodes.");
 
   static final Key<DomainName> DNS_CATALOG =
       optional(

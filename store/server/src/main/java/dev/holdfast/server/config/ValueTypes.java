@@ -28,7 +28,8 @@ final class ValueTypes {
 
   static final ValueType<KeyedAddress> KEYED_ADDRESS =
       new ValueType<>(
-          "`192.0.2.53:53`, `[2001:db8::53]:53 key ns2`", (text, _) -> KeyedAddress.parse(text));
+          "`192.0.2.53:53`, `[2001:db8::53]:53 key ns2`, `192.0.2.53:53 source 192.0.2.1`",
+          (text, _) -> KeyedAddress.parse(text));
 
   static final ValueType<Network> NETWORK =
       new ValueType<>("`192.0.2.0/24`, `2001:db8::/32`", (text, _) -> Network.of(text));

@@ -39,6 +39,7 @@ import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.ListGuardsRequest;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.MembershipServiceGrpc;
+import dev.holdfast.v1.NotifySecondariesRequest;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.OverrideServiceGrpc;
 import dev.holdfast.v1.OverviewServiceGrpc;
@@ -193,6 +194,12 @@ final class MethodAccess {
   private void zonesAndRules() {
     put(ZoneServiceGrpc.getListZonesMethod(), EVERYTHING);
     put(ZoneServiceGrpc.getListSecondariesMethod(), EVERYTHING);
+    // This call does not pass through the state machine, so this is its only check.
+    put(
+        ZoneServiceGrpc.getNotifySecondariesMethod(),
+        new RequiredAccess.Reading(
+            Role.OPERATOR,
+            (request, _) -> zone("zone", ((NotifySecondariesRequest) request).getZone())));
     reads(
         TrafficServiceGrpc.getReadTrafficMethod(),
         (ReadTrafficRequest request) ->

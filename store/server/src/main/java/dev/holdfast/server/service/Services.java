@@ -113,11 +113,7 @@ public final class Services {
     return new Services(
         List.of(
             new ZoneService(
-                changes,
-                reads,
-                headers,
-                dns.secondaries()::secondaries,
-                dns.exposedCopies()::secondaries),
+                changes, reads, headers, dns.secondaries(), dns.exposedCopies()::secondaries),
             new SigningService(
                 changes,
                 reads,

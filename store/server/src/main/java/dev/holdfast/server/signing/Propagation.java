@@ -80,11 +80,16 @@ final class Propagation {
       copies = Optional.of(secondaries.get().stream().collect(groupingBy(Secondary::zone)));
     }
     return copies.get().getOrDefault(zone.name(), List.of()).stream()
-        .filter(copy -> copy.address().equals(address))
+        .filter(copy -> isSame(copy.address(), address))
         .filter(copy ->
             zone.signing().isEmpty()
                 || (!copy.state().isStuck() && !serial.isAfter(copy.current())))
         .anyMatch(copy -> copy.serial().filter(held -> !serial.isAfter(held)).isPresent());
+  }
+
+  /// Two lookups of a host name may give different addresses.
+  private static boolean isSame(InetSocketAddress one, InetSocketAddress other) {
+    return one.equals(other) || HostAndPort.of(one).equals(HostAndPort.of(other));
   }
 
   /// Drops the steps that were not asked about since the last call.

@@ -20,14 +20,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The secondaries in the configuration. The leader notifies them.
 public final class Secondaries {
 
+  private static final Logger log = LoggerFactory.getLogger(Secondaries.class);
+
   private final List<ForZone<KeyedAddress>> addresses;
   private final PrivateZones privateZones;
 
-  private Secondaries(NodeConfig config) {
+  private final SecondaryHosts hosts;
+
+  private Secondaries(NodeConfig config, SecondaryHosts hosts) {
+    this.hosts = hosts;
     this.addresses = config.dns().transfers().secondaries();
     this.privateZones = config.dns().clients().privateZones();
   }
@@ -39,11 +46,12 @@ public final class Secondaries {
       Replica replica,
       Supplier<Zones> zones,
       TsigKeys keys) {
+    SecondaryHosts hosts = new SecondaryHosts();
     SecondaryNotifier notifier =
         new SecondaryNotifier(
             zones,
             () -> leads(replica),
-            zone -> new Secondaries(config.get()).of(zone),
+            zone -> new Secondaries(config.get(), hosts).of(zone),
             zone -> catalogLimit(config.get(), replica.applied().state(), zone),
             client(own, keys));
     reconfigure(notifier, config.get());
@@ -73,6 +81,12 @@ public final class Secondaries {
 
   /// Lets `notifier` follow a changed configuration. It needs no thread until there is a secondary.
   public static void reconfigure(SecondaryNotifier notifier, NodeConfig config) {
+    // Only the leader sends, so a follower would show this mistake only after a failover.
+    config.dns().transfers().secondaries().stream()
+        .flatMap(it -> it.value().source().stream())
+        .distinct()
+        .flatMap(source -> SecondaryClient.sourceProblem(source).stream())
+        .forEach(problem -> log.warn("dns.notify: {}. Name an address of this node.", problem));
     notifier.reconfigure();
     if (!config.dns().transfers().secondaries().isEmpty()) {
       notifier.start();
@@ -99,15 +113,18 @@ public final class Secondaries {
   /// The addresses of each zone's secondaries.
   public static Function<DomainName, List<InetSocketAddress>> addresses(
       Supplier<NodeConfig> config) {
+    SecondaryHosts hosts = new SecondaryHosts();
     return zone ->
-        new Secondaries(config.get()).of(zone).stream().map(SecondaryAddress::address).toList();
+        new Secondaries(config.get(), hosts)
+            .of(zone).stream().map(SecondaryAddress::address).toList();
   }
 
   /// A secondary outside the networks of a private zone must not learn its name from a NOTIFY.
   private List<SecondaryAddress> of(DomainName zone) {
     return addresses.stream()
         .filter(it -> it.appliesTo(zone))
-        .map(it -> new SecondaryAddress(it.value().address().toSocketAddress(), it.value().key()))
+        .map(
+            it -> new SecondaryAddress(hosts.of(it.value()), it.value().key(), it.value().source()))
         .filter(it ->
             it.address().isUnresolved() || !privateZones.hides(zone, it.address().getAddress()))
         .distinct()

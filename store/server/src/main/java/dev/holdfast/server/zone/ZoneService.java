@@ -1,7 +1,9 @@
 package dev.holdfast.server.zone;
 
+import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.mapping.Field;
@@ -13,6 +15,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.ResponseStream;
+import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.change.SecondaryLimits;
 import dev.holdfast.server.read.Lookups;
@@ -39,6 +42,8 @@ import dev.holdfast.v1.ListSecondariesResponse;
 import dev.holdfast.v1.ListZonesRequest;
 import dev.holdfast.v1.ListZonesResponse;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.NotifySecondariesRequest;
+import dev.holdfast.v1.NotifySecondariesResponse;
 import dev.holdfast.v1.SetHistoryLimitRequest;
 import dev.holdfast.v1.SetHistoryLimitResponse;
 import dev.holdfast.v1.ZoneServiceGrpc;
@@ -49,10 +54,12 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -66,7 +73,8 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
           ZoneServiceGrpc.getImportZoneMethod(),
           ZoneServiceGrpc.getDeleteZoneMethod(),
           ZoneServiceGrpc.getSetHistoryLimitMethod(),
-          ZoneServiceGrpc.getListSecondariesMethod());
+          ZoneServiceGrpc.getListSecondariesMethod(),
+          ZoneServiceGrpc.getNotifySecondariesMethod());
 
   /// The size of one message of an export. It is small, so that a slow reader holds little memory.
   private static final int CHUNK_BYTES = Limits.RESPONSE_OCTETS / 4;
@@ -75,22 +83,21 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
   private final ZoneImports imports;
   private final Reads reads;
   private final ResponseHeaders headers;
-  private final Supplier<List<Secondary>> secondaries;
+  private final SecondaryNotifier notifier;
   private final Supplier<List<Secondary>> exposedCopies;
 
-  /// @param secondaries all zones at all secondaries, as this node knows them
   /// @param exposedCopies the private zones for which outside secondaries still answer
   public ZoneService(
       Changes changes,
       Reads reads,
       ResponseHeaders headers,
-      Supplier<List<Secondary>> secondaries,
+      SecondaryNotifier notifier,
       Supplier<List<Secondary>> exposedCopies) {
     this.changes = changes;
     this.imports = new ZoneImports(changes);
     this.reads = reads;
     this.headers = headers;
-    this.secondaries = secondaries;
+    this.notifier = notifier;
     this.exposedCopies = exposedCopies;
   }
 
@@ -203,7 +210,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
             .map(text -> Names.read(Field.of("zone"), text));
     var filled =
         page.fill(
-            Stream.concat(secondaries.get().stream(), exposedCopies.get().stream())
+            Stream.concat(notifier.secondaries().stream(), exposedCopies.get().stream())
                 .filter(one -> zone.map(one.zone()::equals).orElse(true))
                 .filter(one -> page.after().filter(key -> key(one).compareTo(key) <= 0).isEmpty())
                 .sorted(Comparator.comparing(ZoneService::key))
@@ -215,6 +222,27 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
             .addAllSecondaries(filled.messages())
             .setNextPageToken(filled.nextToken())
             .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void notifySecondaries(
+      NotifySecondariesRequest request, StreamObserver<NotifySecondariesResponse> observer) {
+    DomainName zone = Names.read(Field.of("zone"), request.getZone());
+    SerialExecutor.pass();
+    List<CompletableFuture<SecondaryNotifier.Notified>> results =
+        notifier
+            .request(zone)
+            .orElseThrow(() ->
+                new Failure.Unavailable("The leader has changed; try again", Duration.ofMillis(50))
+                    .toException());
+    // The catalog zone has secondaries, but is not in the store.
+    if (results.isEmpty()) {
+      var _ = Lookups.zone(changes.state(), zone);
+    }
+    NotifySecondariesResponse.Builder response = NotifySecondariesResponse.newBuilder();
+    results.forEach(it -> response.addSecondaries(SecondaryMessages.message(it.join())));
+    observer.onNext(response.build());
     observer.onCompleted();
   }
 

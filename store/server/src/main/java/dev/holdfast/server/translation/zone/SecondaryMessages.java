@@ -2,8 +2,10 @@ package dev.holdfast.server.translation.zone;
 
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.mapping.Advice;
 import dev.holdfast.server.config.HostPort;
+import dev.holdfast.v1.NotifiedSecondary;
 import dev.holdfast.v1.SecondaryDifference;
 import dev.holdfast.v1.SecondaryState;
 import java.time.Duration;
@@ -41,6 +43,15 @@ public final class SecondaryMessages {
     return message.build();
   }
 
+  public static NotifiedSecondary message(SecondaryNotifier.Notified result) {
+    return NotifiedSecondary.newBuilder()
+        .setAddress(HostPort.of(result.address()).toString())
+        .setSerial(result.serial().bits())
+        .setAcknowledged(result.problem().isEmpty())
+        .setProblem(result.problem())
+        .build();
+  }
+
   /// The differences that have lasted, one for each secondary and state.
   public static List<SecondaryDifference> lasting(List<Secondary> all) {
     return all.stream()
@@ -48,7 +59,9 @@ public final class SecondaryMessages {
             one -> one.behind().compareTo(one.state().isStuck() ? LASTING_IF_STUCK : LASTING) >= 0)
         .collect(
             Collectors.groupingBy(
-                one -> one.address() + " " + one.state(), TreeMap::new, Collectors.toList()))
+                one -> HostPort.of(one.address()) + " " + one.state(),
+                TreeMap::new,
+                Collectors.toList()))
         .values()
         .stream()
         .map(group ->
