@@ -369,7 +369,7 @@ final class Keys {
           ValueTypes.count(2, 1_000_000),
           "4096",
           "The maximum number of open [connections](limits.md#connections) for gRPC"
-              + " calls. One IPv4 address or IPv6 /64 network may have at most half of them.");
+              + " calls and for watches over HTTP. One IPv4 address or IPv6 /64 network may have at most half of them.");
   static final Key<Integer> CALLS_PER_CONNECTION =
       key(
           "limits.calls_per_connection",

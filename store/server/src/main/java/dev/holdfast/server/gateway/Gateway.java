@@ -86,7 +86,7 @@ public final class Gateway {
   private Authentication.Shown withoutToken(ReceivedRequest request) {
     if (request.header(OWN_HEADER).isEmpty()) {
       throw new Failure.Unauthenticated(
-              "The request has no token; send one from 'holdfast token create'. A request without"
+              "The request has no token; send one from 'holdfast access token create'. A request without"
                   + " a token, such as one with a client certificate, needs the header"
                   + " 'Holdfast-Console: 1'")
           .toException();
