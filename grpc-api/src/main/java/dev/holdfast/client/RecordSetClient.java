@@ -16,7 +16,9 @@ import dev.holdfast.v1.NameDetails;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
+import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.Selection;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
@@ -49,6 +51,15 @@ public final class RecordSetClient {
     return read(GetRecordSetsRequest.newBuilder().addNames(name).build())
         .getEndpointsList()
         .stream()
+        .findFirst();
+  }
+
+  /// The live record set of this name and type, such as `A`, if there is one.
+  public Optional<RecordSet> get(String name, String type) {
+    return read(GetRecordSetsRequest.newBuilder().addNames(name).addTypes(type).build())
+        .getEndpointsList()
+        .stream()
+        .flatMap(endpoint -> endpoint.getRecordSetsList().stream())
         .findFirst();
   }
 
@@ -90,6 +101,24 @@ public final class RecordSetClient {
     return calls.read(RecordSetServiceGrpc.getGetHistoryMethod(), request);
   }
 
+  /// Creates or replaces the record set of this name and type, and leaves other types alone.
+  ///
+  /// @param values as in a zone file, so a TXT value has double quotes
+  public PutRecordSetsResponse put(String name, int ttlSeconds, String type, String... values) {
+    return put(name, ttlSeconds, type, List.of(values));
+  }
+
+  /// As [#put(String, int, String, String...)].
+  public PutRecordSetsResponse put(String name, int ttlSeconds, String type, List<String> values) {
+    RecordSet.Builder set =
+        RecordSet.newBuilder()
+            .setName(name)
+            .setTtlSeconds(ttlSeconds)
+            .setType(type)
+            .addAllValues(values);
+    return put(PutRecordSetsRequest.newBuilder().addRecordSets(set).build());
+  }
+
   public PutRecordSetsResponse put(PutRecordSetsRequest request) {
     return calls.change(RecordSetServiceGrpc.getPutRecordSetsMethod(), request);
   }
@@ -105,6 +134,15 @@ public final class RecordSetClient {
   /// Gives names that were changed manually back to their planner.
   public GiveBackResponse giveBack(GiveBackRequest request) {
     return calls.change(RecordSetServiceGrpc.getGiveBackMethod(), request);
+  }
+
+  /// Watches one name. The first events are its current records, and a bookmark.
+  public Watch<WatchRecordSetsResponse> watch(String name) {
+    return watch(
+        WatchRecordSetsRequest.newBuilder()
+            .setSelection(Selection.newBuilder().addNames(name))
+            .setCurrentFirst(true)
+            .build());
   }
 
   /// Watches changes. The watch has begun when this method returns.
