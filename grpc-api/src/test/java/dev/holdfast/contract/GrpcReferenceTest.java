@@ -37,7 +37,7 @@ class GrpcReferenceTest {
       # gRPC reference
 
       This page lists every service, call, message, field and enum value of the package `holdfast.v1`. Most programs need only the following calls.
-      [Holdfast as a key-value store](../tasks/key-value.md) has examples of the first six.
+      [Direct writes and reads](direct-writes.md) has examples of the first six.
 
       | call | purpose |
       |---|---|

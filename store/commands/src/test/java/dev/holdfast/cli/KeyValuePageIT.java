@@ -1,171 +1,157 @@
 package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
-import dev.holdfast.contract.CallMetadata;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
+import dev.holdfast.server.certificate.CertificateAuthority;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.Transcript;
-import dev.holdfast.v1.RecordSetServiceGrpc;
-import dev.holdfast.v1.WatchRecordSetsResponse;
-import io.grpc.CallOptions;
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
+import dev.holdfast.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Goal: each example of the page on the key-value store prints what the page shows.
+/// Goal: the first calls with curl, Python and Java print what their page shows.
 ///
-/// The node is a new one, so that it allocates the generations that the page's requests name.
-/// Debian has no package of grpcurl, so a plain gRPC channel sends those requests.
+/// The node has TLS and access control, as the cluster of `holdfast up` has. Only its ports and the
+/// class path differ from the page.
 @Tag("thorough")
 class KeyValuePageIT {
 
-  private static final Path PAGE = Path.of("../../docs/tasks/key-value.md");
+  private static final Path DOCS = Path.of("../../docs");
+  private static final Pattern INTO_FILE = Pattern.compile("\\(umask 077; (.*) > (\\S+)\\)");
+  private static final Duration DAY = Duration.ofDays(1);
 
-  /// The principal of the certificate that `holdfast up` creates.
-  private static final String PRINCIPAL = "operator";
-
-  private static final Pattern GRPCURL =
-      Pattern.compile("(?s)grpcurl -d (?:'(.*)'|@) \\$NODE (\\S+)(?: <<'END'\n(.*)\nEND)?");
-  private static final Pattern NEW_FILE = Pattern.compile("(?s)cat > (\\S+) <<'END'\n(.*)\nEND");
-  private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
-
-  /// The node's own changes count as revisions too.
-  private static final Pattern REVISION = Pattern.compile("(?<=revision |\"revision\": \")\\d+");
-
-  private final TestCluster cluster = TestCluster.start(TestNodeFile.single());
-  private final String address = cluster.grpcAddresses().getFirst();
-  private final ManagedChannel channel =
-      Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
-          .intercept(MetadataUtils.newAttachHeadersInterceptor(principal()))
-          .build();
+  private final String page = Files.readString(DOCS.resolve("tasks/key-value.md"));
 
   @TempDir Path directory;
+  @AutoClose private TestCluster cluster;
 
-  private static Metadata principal() {
-    Metadata headers = new Metadata();
-    headers.put(CallMetadata.CALLER, PRINCIPAL);
-    return headers;
-  }
+  KeyValuePageIT() throws IOException {}
 
-  @AfterEach
-  void stop() {
-    channel.shutdownNow();
-    cluster.close();
+  @Test
+  void thePageShowsTheProgramsOfTheExamples() throws IOException {
+    assertThat(DOCS.resolve("examples/first_call.py")).hasContent(block("python"));
+    assertThat(DOCS.resolve("examples/FirstCall.java"))
+        .content()
+        .containsIgnoringWhitespaces("throws Exception {" + block("java") + "}}");
   }
 
   @Test
   void everyExamplePrintsWhatThePageShows() throws IOException {
-    String page = Files.readString(PAGE);
-    List<Transcript> steps = Transcript.in(REVISION.matcher(page).replaceAll("..."));
-    assertThat(steps)
-        .isNotEmpty()
-        .hasSameSizeAs(page.lines().filter(line -> line.startsWith("$ ")).toList());
+    start();
+    List<Transcript> steps = Transcript.in(page);
+    assertThat(steps).hasSameSizeAs(page.lines().filter(line -> line.startsWith("$ ")).toList());
 
     for (Transcript step : steps) {
-      String printed = run(step);
-      assertThat(step.shows(printed))
-          .withFailMessage(
-              "$ %s%nThe page shows:%n%s%nThe command printed:%n%s",
-              step.command(), step.output(), printed)
-          .isTrue();
+      if (step.command().contains("holdfast ")) {
+        assertShows(step, holdfast(step.command()));
+      } else {
+        runInShell(step);
+      }
     }
   }
 
-  private String run(Transcript step) throws IOException {
-    Matcher file = NEW_FILE.matcher(step.command());
-    if (file.matches()) {
-      Files.writeString(directory.resolve(file.group(1)), file.group(2));
-      return "";
+  private void start() throws IOException {
+    Path certs = Files.createDirectories(directory.resolve("holdfast-data/certs"));
+    CertificateAuthority authority = CertificateAuthority.create("test", DAY);
+    authority.write(certs);
+    authority.caller("ada", DAY).write(certs, "ada");
+    authority.node("test", "n1", List.of("127.0.0.1"), DAY).write(certs, "n1");
+    cluster =
+        TestCluster.start(
+            TestNodeFile.single()
+                .withTls(
+                    TlsFiles.of(
+                        certificate("ca.crt"), certificate("n1.crt"), certificate("n1.key"))));
+    holdfast("holdfast access grant ada admin --store");
+    holdfast("holdfast access enable");
+    Path examples = Files.createDirectories(directory.resolve("docs/examples"));
+    for (String file : List.of("first_call.py", "FirstCall.java")) {
+      Files.writeString(
+          examples.resolve(file), withPorts(Files.readString(DOCS.resolve("examples/" + file))));
     }
-    Matcher call = GRPCURL.matcher(step.command());
-    if (call.matches()) {
-      return grpcurl(call.group(2), call.group(1) == null ? call.group(3) : call.group(1));
+  }
+
+  private Path certificate(String file) {
+    return directory.resolve("holdfast-data/certs").resolve(file);
+  }
+
+  private String withPorts(String text) {
+    var self = cluster.leader().config().self();
+    return text.replace("127.0.0.1:7221", self.http().toString())
+        .replace("127.0.0.1:7201", self.grpc().toString());
+  }
+
+  private String block(String language) {
+    return Pattern.compile("(?ms)^```%s\n(.*?)^```$".formatted(language))
+        .matcher(page)
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  private String holdfast(String line) throws IOException {
+    Matcher redirected = INTO_FILE.matcher(line);
+    Stream<String> connection =
+        Stream.of(
+            "--server",
+            cluster.grpcAddresses().getFirst(),
+            "--ca=" + certificate("ca.crt"),
+            "--cert=" + certificate("ada.crt"),
+            "--key=" + certificate("ada.key"));
+    Stream<String> typed =
+        RecommendedZone.arguments(redirected.matches() ? redirected.group(1) : line);
+    Cli result = Cli.run(Stream.concat(typed, connection).toArray(String[]::new)).succeeded();
+    if (redirected.matches()) {
+      Files.writeString(directory.resolve(redirected.group(2)), result.out());
+      return result.err();
     }
-    assertThat(step.command()).startsWith("holdfast ");
-    Cli result = holdfast(step);
     return result.err() + result.out();
   }
 
-  private Cli holdfast(Transcript step) {
-    String[] typed =
-        WORD.matcher(step.command())
-            .results()
-            .skip(1)
-            .map(word -> word.group(1) == null ? word.group() : word.group(1))
-            .map(word -> word.endsWith(".json") ? directory.resolve(word).toString() : word)
-            .toArray(String[]::new);
-    String[] arguments = Cli.with(typed, "--server", address, "--caller", PRINCIPAL);
-    if (!typed[1].equals("watch")) {
-      return Cli.run(arguments);
-    }
-    String lastLine = step.output().lines().toList().getLast();
-    try (RunningCli watch = new RunningCli(arguments)) {
-      watch.awaitOutput(lastLine.substring(lastLine.indexOf("generation")));
-      return watch.stop();
-    }
-  }
-
-  /// Prints the responses or the error as grpcurl does, and ends a watch at its first bookmark.
-  @SuppressWarnings("unchecked")
-  private String grpcurl(String name, String json) throws IOException {
-    var method =
-        (MethodDescriptor<Message, Message>)
-            RecordSetServiceGrpc.getServiceDescriptor().getMethods().stream()
-                .filter(it -> it.getFullMethodName().equals(name))
-                .findFirst()
-                .orElseThrow();
-    Message.Builder request =
-        ((PrototypeMarshaller<Message>) method.getRequestMarshaller())
-            .getMessagePrototype().toBuilder();
-    JsonFormat.parser().merge(json, request);
-    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TestTimeouts.WAIT);
-    StringBuilder printed = new StringBuilder();
-    try {
-      Iterator<Message> responses =
-          ClientCalls.blockingServerStreamingCall(channel, method, options, request.build());
-      while (responses.hasNext()) {
-        Message response = responses.next();
-        printed.append(JsonFormat.printer().preservingProtoFieldNames().print(response));
-        if (response instanceof WatchRecordSetsResponse event && event.getEndpointsCount() == 0) {
-          break;
-        }
-      }
-      return printed.toString();
-    } catch (StatusRuntimeException failed) {
-      Status status = failed.getStatus();
-      return "ERROR:\n  Code: %s\n  Message: %s\n"
-          .formatted(camelCase(status.getCode()), status.getDescription());
+  /// Some steps are watches, so each one runs until it has printed what the page shows.
+  private void runInShell(Transcript step) throws IOException {
+    String java = JavaCommand.tool("java") + " -XX:TieredStopAtLevel=1 ";
+    String script =
+        block("sh")
+            + step.command()
+                .replace("java ", java)
+                .replace("lib/*", System.getProperty("java.class.path"));
+    Path printed = Files.createTempFile(directory, "printed", ".txt");
+    try (ChildProcess _ =
+        Program.of("sh", "-c", withPorts(script))
+            .in(directory)
+            .withoutVariables(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"))
+            .logTo(printed)
+            .start()) {
+      await()
+          .atMost(TestTimeouts.WAIT.multipliedBy(2))
+          .untilAsserted(() -> assertShows(step, Files.readString(printed)));
     }
   }
 
-  private static String camelCase(Status.Code code) {
-    return Stream.of(code.name().split("_"))
-        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining());
+  private static void assertShows(Transcript step, String printed) {
+    assertThat(step.shows(printed))
+        .withFailMessage(
+            "$ %s%nThe page shows:%n%s%nThe command printed:%n%s",
+            step.command(), step.output(), printed)
+        .isTrue();
   }
 }
