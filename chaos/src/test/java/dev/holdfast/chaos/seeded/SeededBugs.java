@@ -59,8 +59,8 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    PROTOCOL + "protocol/write/LiveWriter.java",
-                    "if (!Fence.admits(generation, name)) {",
+                    PROTOCOL + "protocol/core/LiveWriter.java",
+                    "if (!Fence.passes(generation, name)) {",
                     "if (generation == name.generation()) {"),
                 edit(
                     PROTOCOL + "endpoint/Endpoint.java",
@@ -91,7 +91,7 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/core/CleanUp.java",
                     "cleaned.add(plan.generation());",
                     """
                     cleaned.add(plan.generation());
@@ -201,7 +201,7 @@ final class SeededBugs {
                 List.of(ClusterScenarios.STRAY),
                 List.of(
                     edit(
-                        PROTOCOL + "protocol/zones/DirectWrites.java",
+                        PROTOCOL + "protocol/core/DirectWrites.java",
                         "wanted.put(endpoint, before.with(put));",
                         """
                         boolean stray = put.owner().toString().startsWith("stray.");

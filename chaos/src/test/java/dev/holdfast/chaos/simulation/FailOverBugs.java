@@ -185,7 +185,7 @@ final class FailOverBugs {
                 "no override lets a dead answer pass",
                 List.of("progress"),
                 edit(
-                    WRITE + "LiveWriter.java",
+                    PROTOCOL + "protocol/write/WriteRuleList.java",
                     "needed.lift(Guards.DEAD_ANSWER,",
                     "needed.lift(Guards.KEEP_VARIANTS,"))
             .from(17),
@@ -292,7 +292,7 @@ final class FailOverBugs {
             "aNewNameBelowADeadWildcardDoesNotFailClosed",
             "never empty",
             edit(
-                WRITE + "Proposals.java",
+                PROTOCOL + "protocol/write/NextEndpoint.java",
                 "AliasResolver.answeringUntilEdit(state.zones(), name)",
                 "name")),
         ScriptedBugs.of(
@@ -305,11 +305,17 @@ final class FailOverBugs {
         ScriptedBugs.of(
             "aRollBackDoesNotWaitForDeadBackends",
             "progress",
-            edit(WRITE + "Proposals.java", "&& writer instanceof Writer.OfPlan)", ")")),
+            edit(
+                PROTOCOL + "protocol/write/HealthWaits.java",
+                "&& writer instanceof Writer.OfPlan)",
+                ")")),
         ScriptedBugs.of(
             "anEditMovesNoClientOnAnOldVerdict",
             "fail-over",
-            edit(WRITE + "Proposals.java", "it.getValue().isOld() &&", "false &&")),
+            edit(
+                PROTOCOL + "protocol/write/HealthWaits.java",
+                "it.getValue().isOld() &&",
+                "false &&")),
         ScriptedBugs.of(
             "anOverrideOfNeverEmptyLetsNoPlanEmptyAHealthyNameThatMayFailClosed",
             "never empty",
@@ -321,7 +327,10 @@ final class FailOverBugs {
         ScriptedBugs.of(
             "aNewRuleOfAPersonWaitsForItsChecks",
             "fail-over",
-            edit(WRITE + "Proposals.java", "state.has(Feature.CHECKED_RULES)", "false")),
+            edit(
+                PROTOCOL + "protocol/write/HealthWaits.java",
+                "state.has(Feature.CHECKED_RULES)",
+                "false")),
         ScriptedBugs.of(
             "anEditedScheduleKeepsItsVotesIfAnotherZoneRunsItAlready",
             "verdicts",

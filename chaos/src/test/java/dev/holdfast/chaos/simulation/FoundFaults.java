@@ -21,7 +21,7 @@ final class FoundFaults {
                 "plans that are live or in a history are never cleaned",
                 List.of("no wedge"),
                 edit(
-                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/KeepRuleList.java",
                     "if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {",
                     "if (plan == null) {"))
             .from(10),
@@ -69,7 +69,7 @@ final class FoundFaults {
                 "a change that changes nothing is an entry in the history",
                 List.of("a rollback undoes"),
                 edit(
-                    PROTOCOL + "protocol/write/Proposals.java",
+                    PROTOCOL + "protocol/write/NextEndpoint.java",
                     "wanted.isSameAs(name.wanted());",
                     "name.owner().isRoot();"),
                 edit(

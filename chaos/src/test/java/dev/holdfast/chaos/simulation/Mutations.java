@@ -15,8 +15,8 @@ final class Mutations {
           "no fence",
           List.of("forward only"),
           edit(
-              PROTOCOL + "protocol/write/LiveWriter.java",
-              "if (!Fence.admits(generation, name)) {",
+              PROTOCOL + "protocol/core/LiveWriter.java",
+              "if (!Fence.passes(generation, name)) {",
               "if (generation == name.generation()) {"),
           edit(
               PROTOCOL + "endpoint/Endpoint.java",
@@ -62,7 +62,7 @@ final class Mutations {
                 "cleanup takes plans that are wanted",
                 List.of("cleanup cannot hurt"),
                 edit(
-                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/KeepRuleList.java",
                     "if (place++ % stride == 0",
                     "if (place < 0"))
             .from(4),
@@ -70,7 +70,7 @@ final class Mutations {
                 "cleanup takes plans that are claimed",
                 List.of("cleanup cannot hurt"),
                 edit(
-                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/KeepRuleList.java",
                     "return state.targets().claim(plan.generation(), state.clock())",
                     "return state.targets().claim(-1, state.clock())"))
             .from(7),
@@ -78,7 +78,7 @@ final class Mutations {
             "a freeze holds against atomic changes only",
             List.of("freezes hold"),
             edit(
-                PROTOCOL + "protocol/write/LiveWriter.java",
+                PROTOCOL + "protocol/write/WriteRuleList.java",
                 "if (freeze.isPresent()) {",
                 "if (freeze.isPresent() && mode == Command.Mode.ATOMIC) {")),
         Mutation.of(
@@ -112,14 +112,14 @@ final class Mutations {
             "an atomic change carried out in part",
             List.of("whole plans", "never empty"),
             edit(
-                PROTOCOL + "protocol/write/LiveWriter.java",
+                PROTOCOL + "protocol/core/LiveWriter.java",
                 "(isAtomic && !refusals.isEmpty())",
                 "(isAtomic && draft.changed().size() == 0 && !refusals.isEmpty())")),
         Mutation.of(
                 "plans that nobody finishes stay open, and only few may be",
                 List.of("no wedge"),
                 edit(
-                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/core/CleanUp.java",
                     "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                     "open.generation() < 0;"),
                 edit(

@@ -19,20 +19,23 @@ final class PlanBugs {
             "an atomic plan enacted name by name",
             List.of("whole plans", "rest"),
             edit(
-                ATOMIC,
+                PROTOCOL + "protocol/core/Enactment.java",
                 "plan.isAtomic() ? Command.Mode.ATOMIC : command.mode()",
                 "command.mode()")),
         Mutation.of(
             "a slice of an atomic plan",
             List.of("whole plans"),
             edit(
-                ATOMIC,
+                PROTOCOL + "protocol/core/Enactment.java",
                 "!selectsAll(state, plan, command)",
                 "command.wantedOnly() && !selectsAll(state, plan, command)")),
         Mutation.of(
                 "the rest of an atomic plan beside a newer plan",
                 List.of("whole plans"),
-                edit(ATOMIC, "!command.wantedOnly() ||", "plan.generation() > 0 ||"))
+                edit(
+                    PROTOCOL + "protocol/core/Enactment.java",
+                    "!command.wantedOnly() ||",
+                    "plan.generation() > 0 ||"))
             .from(10),
         Mutation.of(
             "an overtaken atomic plan that stays",
@@ -45,9 +48,9 @@ final class PlanBugs {
                 "an overtaken atomic plan that is sealed",
                 List.of("progress"),
                 edit(
-                    PLANS + "PlanTransitions.java",
+                    PROTOCOL + "protocol/plans/SealRuleList.java",
                     "if (late.isPresent()) {",
-                    "if (late.isPresent() && endpoints < 0) {"))
+                    "if (late.isPresent() && plan.generation() < 0) {"))
             .from(65),
         Mutation.of(
             "the plan of an import enacted",

@@ -40,14 +40,17 @@ final class ProtectionBugs {
                 "an undo brings back the health of an earlier time",
                 FAIL_OVER,
                 edit(
-                    WRITE + "Proposals.java",
-                    "} else if (!definition.isEmpty()) {",
-                    "} else if (!definition.isEmpty() && !writer.undoes()) {"))
+                    PROTOCOL + "protocol/write/NextEndpoint.java",
+                    "if (definition.isEmpty()) {",
+                    "if (definition.isEmpty() || writer.undoes() && !definition.equals(name.definition())) {"))
             .from(58),
         Mutation.of(
                 "an edit does not wait for its new checks",
                 FAIL_OVER,
-                edit(WRITE + "LiveWriter.java", ".or(() -> proposals.unchecked(proposal))", ""))
+                edit(
+                    PROTOCOL + "protocol/write/WriteRuleList.java",
+                    ".or(() -> health.unchecked(proposal))",
+                    ""))
             .from(35),
         Mutation.of(
                 "a dead address with a healthy replacement counts as a removal",
@@ -249,9 +252,9 @@ final class ProtectionBugs {
                 "the apex does not go last",
                 CONTAINMENT,
                 edit(
-                    PROTOCOL + "protocol/plans/Enactment.java",
-                    "apexes.add(name);",
-                    "write(writer, plan, owner, contents, name);"))
+                    PROTOCOL + "protocol/plans/EnactRuleList.java",
+                    "apexes.add(name);\n        return true;",
+                    "return false;"))
             .from(43),
         Mutation.of(
                 "a stage passes that has changed nothing",

@@ -16,7 +16,6 @@ final class ScriptedBugs {
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String REFUSAL =
       "../store/server/src/main/java/dev/holdfast/server/translation/refusal/";
-  private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String JUDGES = SIMULATION + "protections/";
   private static final Edit NO_EXCUSE_BESIDE_LAST_RESORT =
@@ -113,7 +112,7 @@ final class ScriptedBugs {
             "aNewAliasBesideStaticAddressesCountsAsAnEdit",
             "containment",
             edit(
-                WRITE + "Proposals.java",
+                PROTOCOL + "protocol/write/NextEndpoint.java",
                 "atTypesOfAliases(name.contents(), wanted.definition())",
                 "Answer.valuesIn(name.contents())")),
         of(

@@ -20,7 +20,7 @@ final class SnapshotBugs {
             "the audit log compares callers by identity",
             DIVERGED,
             edit(
-                PROTOCOL + "protocol/Protocol.java",
+                PROTOCOL + "protocol/Auditing.java",
                 "command.getClass().getSimpleName(),",
                 """
                 after.audit().entries().values().stream().anyMatch(it -> it.caller() == request.caller())

@@ -11,7 +11,6 @@ final class UndoBugs {
   private static final String UNDO = PROTOCOL + "protocol/undo/";
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String PLAN_EDITS = PROTOCOL + "protocol/plans/PlanEdits.java";
-  private static final String DIRECT = PROTOCOL + "protocol/zones/DirectWrites.java";
   private static final String REJECTED = WRITE + "RejectedValues.java";
 
   private static final Edit EARLIER_RULES =
@@ -38,12 +37,12 @@ final class UndoBugs {
             .from(60),
         of(
                 "the freeze of a rollback stops operators",
-                edit(WRITE + "LiveWriter.java", "writer.repairs()", "false"),
+                edit(PROTOCOL + "protocol/write/WriteRuleList.java", "writer.repairs()", "false"),
                 "undo")
             .from(50),
         of(
                 "the freeze of a rollback stops no plan",
-                edit(WRITE + "LiveWriter.java", "writer.repairs()", "true"),
+                edit(PROTOCOL + "protocol/write/WriteRuleList.java", "writer.repairs()", "true"),
                 "undo")
             .from(30),
         of(
@@ -54,10 +53,16 @@ final class UndoBugs {
             .from(10),
         of(
                 "a put of a TTL drops the pool",
-                edit(DIRECT, "state.has(Feature.ONE_UNDO)", "false"),
+                edit(
+                    PROTOCOL + "protocol/zones/DirectRuleList.java",
+                    "state.has(Feature.ONE_UNDO)",
+                    "false"),
                 "fail-over")
             .from(30),
-        of("a static put keeps the pool", edit(DIRECT, "put.isStatic()", "false"), "fail-over")
+        of(
+                "a static put keeps the pool",
+                edit(PROTOCOL + "protocol/core/DirectWrites.java", "put.isStatic()", "false"),
+                "fail-over")
             .from(20),
         of(
                 "a static name counts as normal",
@@ -105,7 +110,10 @@ final class UndoBugs {
             "containment"),
         of(
             "theFilesOfACleanedPlanAreRefusedWhenTheyComeAgain",
-            edit(WRITE + "LiveWriter.java", ".or(() -> rejected.refusal(state, proposal))", ""),
+            edit(
+                PROTOCOL + "protocol/write/WriteRuleList.java",
+                ".or(() -> rejected.refusal(state, proposal))",
+                ""),
             "undo"),
         of(
             "poolsCorrectStaticRecordsThatAreOneOfTheirAnswers",
@@ -128,7 +136,10 @@ final class UndoBugs {
             "fail-over"),
         of(
             "aFailingGateSendsNoClientToADeadWildcard",
-            edit(WRITE + "Proposals.java", "isCautiousAbort && next.isEmpty()", "false"),
+            edit(
+                PROTOCOL + "protocol/write/HealthWaits.java",
+                "isCautiousAbort && next.isEmpty()",
+                "false"),
             "fail-over"),
         of(
             "aRollBackLeavesANewSubtreeWhileOneOfItsNamesStays",

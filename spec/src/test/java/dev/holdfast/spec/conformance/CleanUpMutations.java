@@ -29,42 +29,39 @@ final class CleanUpMutations {
             "cleanup that spares what is live or in a history",
             "CleanUp",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/plans/KeepRuleList.java",
                 "if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {",
                 "if (plan == null) {")),
         Mutation.of(
             "cleanup that does not spare what is wanted",
             "CleanUp",
-            edit(
-                "protocol/plans/CleanUpTransitions.java",
-                "if (place++ % stride == 0",
-                "if (place < 0")),
+            edit("protocol/plans/KeepRuleList.java", "if (place++ % stride == 0", "if (place < 0")),
         Mutation.of(
             "cleanup that takes every late plan for wanted",
             "CleanUp",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/core/Enactment.java",
                 "live < plan.generation() && !coverage.coveredAfter(plan.generation(), owner)",
                 "live < plan.generation()")),
         Mutation.ofHistory(
             "cleanup that keeps one plan too few",
             "CleanUp",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/core/CleanUp.java",
                 "case Plan.Sealed old -> old.generation() < keptFrom;",
                 "case Plan.Sealed old -> old.generation() <= keptFrom;")),
         Mutation.of(
             "cleanup of plans that are still being written",
             "CleanUp",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/core/CleanUp.java",
                 "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                 "!open.opened().at().isAfter(state.clock());")),
         Mutation.of(
             "cleanup that keeps open plans for ever",
             "CleanUp",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/core/CleanUp.java",
                 "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                 "open == null;")),
         Mutation.in(
@@ -72,7 +69,7 @@ final class CleanUpMutations {
             "cleanup that does not spare what is claimed",
             "AbandonPlan",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/plans/KeepRuleList.java",
                 "state.targets().claim(plan.generation(), state.clock())",
                 "state.targets().claim(-1, state.clock())")),
         Mutation.in(
@@ -88,7 +85,7 @@ final class CleanUpMutations {
             "cleanup that does not spare what a target holds",
             "AbandonPlan",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/plans/KeepRuleList.java",
                 "state.targets().hold(plan.generation())",
                 "state.targets().hold(-1)")),
         Mutation.in(
@@ -96,7 +93,7 @@ final class CleanUpMutations {
             "cleanup that keeps overrides that have run out",
             "CleanUp",
             edit(
-                "protocol/plans/CleanUpTransitions.java",
+                "protocol/plans/KeepRuleList.java",
                 "left = override.isExpired(state.clock()) ? left.minus(override.id()) : left;",
                 "left = left.isEmpty() ? left.minus(override.id()) : left;")));
   }

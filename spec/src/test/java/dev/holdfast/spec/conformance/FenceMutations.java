@@ -12,8 +12,8 @@ final class FenceMutations {
           "no fence",
           "EnactPlan",
           edit(
-              "protocol/write/LiveWriter.java",
-              "if (!Fence.admits(generation, name)) {",
+              "protocol/core/LiveWriter.java",
+              "if (!Fence.passes(generation, name)) {",
               "if (generation == name.generation()) {"),
           edit("endpoint/Endpoint.java", "if (generation <= replaced) {", "if (generation < 0) {"),
           edit("zone/Zone.java", "if (generation <= above) {", "if (generation < 0) {"));
@@ -27,17 +27,17 @@ final class FenceMutations {
             "no fence but the one in the write",
             "EnactPlan",
             edit(
-                "protocol/write/LiveWriter.java",
-                "if (!Fence.admits(generation, name)) {",
+                "protocol/core/LiveWriter.java",
+                "if (!Fence.passes(generation, name)) {",
                 "if (generation == name.generation()) {")),
         Mutation.of(
             "the live generation accepted again",
             "EnactPlan",
             edit(
-                "protocol/write/LiveWriter.java",
-                "if (!Fence.admits(generation, name)) {",
+                "protocol/core/LiveWriter.java",
+                "if (!Fence.passes(generation, name)) {",
                 "if (generation < name.generation()) {"),
-            edit("protocol/write/LiveWriter.java", "Fence.isAlreadyLive(generation, name) || ", ""),
+            edit("protocol/core/LiveWriter.java", "Fence.isAlreadyLive(generation, name) || ", ""),
             edit(
                 "endpoint/Endpoint.java",
                 "if (generation <= replaced) {",
@@ -58,7 +58,7 @@ final class FenceMutations {
             "a put under the generation drawn last",
             "PutRecordSets",
             edit(
-                "protocol/zones/DirectWrites.java",
+                "protocol/core/DirectWrites.java",
                 "State drawn = state.drawingGeneration();",
                 "State drawn = state;")),
         Mutation.ofHistory(

@@ -16,9 +16,9 @@ final class FreezeMutations {
             "a freeze that the write does not ask about",
             "PutRecordSets",
             edit(
-                "protocol/write/LiveWriter.java",
+                "protocol/write/WriteRuleList.java",
                 "if (freeze.isPresent()) {",
-                "if (freeze.isPresent() && generation < 0) {")),
+                "if (freeze.isPresent() && name == null) {")),
         Mutation.in(
             Mutation.FREEZE,
             "a frozen zone whose endpoints are not",

@@ -70,7 +70,7 @@ final class GuardMutations {
             "preconditions not heeded",
             "PutRecordSets",
             edit(
-                "protocol/zones/DirectWrites.java",
+                "protocol/zones/DirectRuleList.java",
                 "unmet(state, expectation).ifPresent(refusals::add);",
                 "unmet(state, expectation);")));
   }

@@ -45,21 +45,21 @@ final class HistoryMutations {
             "a change that changes nothing remembered",
             "",
             edit(
-                "protocol/write/Proposals.java",
+                "protocol/write/NextEndpoint.java",
                 "wanted.isSameAs(name.wanted());",
                 "wanted == null;")),
         Mutation.of(
             "a transaction that takes the other branch",
             "Transact",
             edit(
-                "protocol/zones/DirectWrites.java",
+                "protocol/core/DirectWrites.java",
                 "held ? command.then() : command.otherwise()",
                 "held ? command.otherwise() : command.then()")),
         Mutation.of(
             "a transaction that asks whether anything is live, not what",
             "Transact",
             edit(
-                "protocol/zones/DirectWrites.java",
+                "protocol/zones/Preconditions.java",
                 "found.live().generation() == generation).isPresent()",
                 "found.live().generation() > 0).isPresent()")),
         Mutation.ofHistory(

@@ -15,11 +15,11 @@ final class PlanMutations {
             "an open plan enacted",
             "EnactPlan",
             edit(
-                "protocol/plans/Enactment.java",
+                "protocol/core/Enactment.java",
                 "if (refusal.isPresent()) {",
                 "if (refusal.isPresent() && !(refusal.get() instanceof Refusal.PlanNotSealed)) {"),
             edit(
-                "protocol/plans/Enactment.java",
+                "protocol/core/Enactment.java",
                 "return (Plan.Sealed) state",
                 """
                 if (state.plans().find(command.generation()).get() instanceof Plan.Open open) {
@@ -31,7 +31,7 @@ final class PlanMutations {
             "record sets staged into a sealed plan",
             "StageRecordSets",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/plans/PlanChunks.java",
                 """
                     return switch (PlanLookup.open(state, command.generation())) {
                       case PlanLookup.Found<Plan.Open>(Plan.Open plan) -> stage(state, plan, command, change);
@@ -52,63 +52,60 @@ final class PlanMutations {
             "an empty plan sealed",
             "SealPlan",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/core/Planning.java",
                 "if (plan.contents().endpoints().isEmpty()) {",
                 "if (plan.contents().endpoints() == null) {")),
         Mutation.of(
             "an endpoint staged twice, the later contents winning",
             "StageRecordSets",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/plans/PlanChunks.java",
                 "if (twice || plan.contents().covers(desired.owner())) {",
                 "if (staged == null) {")),
         Mutation.of(
             "a chunk lost on the way not noticed",
             "StageRecordSets",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/plans/PlanChunks.java",
                 "if (command.chunk() > plan.chunks()) {",
                 "if (command.chunk() > plan.chunks() + 1) {")),
         Mutation.of(
             "a repeated chunk not known again",
             "StageRecordSets",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/plans/PlanChunks.java",
                 "if (command.chunk() < plan.chunks()) {",
                 "if (command.chunk() < 0) {")),
         Mutation.of(
             "a plan sealed whatever its digest",
             "SealPlan",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/core/Planning.java",
                 "if (!plan.digest().equals(command.digest())) {",
                 "if (plan.digest() == null) {")),
         Mutation.of(
             "a plan sealed whatever its counts",
             "SealPlan",
             edit(
-                "protocol/plans/PlanTransitions.java",
+                "protocol/core/Planning.java",
                 "if (command.endpoints() != endpoints || command.recordSets() != recordSets) {",
                 "if (command.endpoints() != endpoints) {")),
         Mutation.of(
             "an atomic plan enacted in part",
             "EnactPlan",
             edit(
-                "protocol/plans/Enactment.java",
-                "AtomicPlans.mode(plan, command)",
+                "protocol/core/Enactment.java",
+                "modeOf(plan, command)",
                 "Command.Mode.INDEPENDENT")),
         Mutation.of(
             "an independent plan held up by one endpoint",
             "EnactPlan",
-            edit(
-                "protocol/plans/Enactment.java",
-                "AtomicPlans.mode(plan, command)",
-                "Command.Mode.ATOMIC")),
+            edit("protocol/core/Enactment.java", "modeOf(plan, command)", "Command.Mode.ATOMIC")),
         Mutation.of(
             "a plan enacted whatever was reviewed",
             "EnactPlan",
             edit(
-                "protocol/plans/Enactment.java",
+                "protocol/plans/EnactRuleList.java",
                 "return now.equals(reviewed)",
                 "return now != null")),
         Mutation.of(

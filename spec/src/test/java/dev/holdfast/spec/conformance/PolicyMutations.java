@@ -37,7 +37,7 @@ final class PolicyMutations {
             "an edit that trusts old verdicts",
             "EnactPlan",
             edit(
-                "protocol/write/Proposals.java",
+                "protocol/write/HealthWaits.java",
                 "checks = enteringOnOldVerdicts(proposal.update(), next);",
                 "")),
         Mutation.in(
@@ -57,7 +57,7 @@ final class PolicyMutations {
             "Policies_edits",
             "a dead edit enacted",
             "EnactPlan",
-            edit("protocol/write/Proposals.java", "return isJudged", "return false")),
+            edit("protocol/write/HealthWaits.java", "return isJudged", "return false")),
         Mutation.in(
             "Policies_drains",
             "a permission that passes a zone cut",

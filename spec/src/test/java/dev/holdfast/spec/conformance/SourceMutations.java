@@ -443,7 +443,7 @@ final class SourceMutations {
             edit(
                 SOA_UPDATES,
                 "Fence.isAlreadyLive(plan.generation(), name)",
-                "!Fence.admits(plan.generation(), name)")),
+                "!Fence.passes(plan.generation(), name)")),
         Mutation.in(
             "FileSoas",
             "the SOA of a dirty head published",

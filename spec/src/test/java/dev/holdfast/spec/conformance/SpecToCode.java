@@ -29,7 +29,8 @@ final class SpecToCode {
       Path.of("..", "store", "protocol", "src", "main", "java", "dev", "holdfast");
   private static final Pattern WITHOUT = Pattern.compile("Without = \\{([^}]+)}");
   private static final Pattern CARRIED_OUT =
-      Pattern.compile("case Command\\.(\\w+)(?: \\w+|\\([^)]*\\)) ->\\s*(\\w+)\\.(\\w+)\\(state");
+      Pattern.compile(
+          "case Command\\.(\\w+)(?: \\w+|\\([^)]*\\)) ->\\s*(\\w+)\\.(\\w+)\\(\\s*state");
 
   private static final String HEAD =
       """

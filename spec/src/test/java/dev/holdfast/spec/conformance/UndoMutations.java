@@ -47,7 +47,7 @@ final class UndoMutations {
             "Undo_overtaken",
             "a rejected value that holds up its whole name",
             "EnactPlan",
-            edit("protocol/write/Proposals.java", "rejected.allowed(name, stated)", "stated")),
+            edit("protocol/write/NextEndpoint.java", "rejected.allowed(name, stated)", "stated")),
         Mutation.in(
             "PartialReturns",
             "a part of a return taken as free",
@@ -195,7 +195,7 @@ final class UndoMutations {
             "Repairs",
             "a plan that passes the freeze of a rollback",
             "EnactPlan",
-            edit("protocol/write/LiveWriter.java", "writer.repairs()", "true")),
+            edit("protocol/write/WriteRuleList.java", "writer.repairs()", "true")),
         Mutation.in(
             "Repairs",
             "a failover stopped by the freeze of a rollback",

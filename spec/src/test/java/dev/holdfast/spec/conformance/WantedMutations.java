@@ -15,9 +15,9 @@ final class WantedMutations {
             "an undo that restores the old answer",
             "(RollBack|AbortRollOut)",
             edit(
-                "protocol/write/Proposals.java",
-                "} else if (!definition.isEmpty()) {",
-                "} else if (!definition.isEmpty() && !writer.undoes()) {")),
+                "protocol/write/NextEndpoint.java",
+                "if (definition.isEmpty()) {",
+                "if (definition.isEmpty() || writer.undoes() && !definition.equals(name.definition())) {")),
         Mutation.in(
             "Wanted_velocity",
             "a refresh that raises the fence",
@@ -27,7 +27,7 @@ final class WantedMutations {
             "Wanted_undo",
             "a fresh generation that becomes the fence",
             "EnactPlan",
-            edit("protocol/write/Proposals.java", "isOlder ? generation : 0", "0")),
+            edit("protocol/write/NextEndpoint.java", "isOlder ? generation : 0", "0")),
         Mutation.in(
             "Wanted_budget",
             "a definition with the same answer not counted",
@@ -40,7 +40,7 @@ final class WantedMutations {
             "Wanted_undo",
             "a plan that does not wait for its checks",
             "EnactPlan",
-            edit("protocol/write/Proposals.java", "return checks > 0", "return checks > 1")),
+            edit("protocol/write/HealthWaits.java", "return checks > 0", "return checks > 1")),
         Mutation.in(
             "Wanted_undo",
             "a TXT put that drops the whole copy",
@@ -128,9 +128,9 @@ final class WantedMutations {
             "an apex that goes first",
             "EnactPlan",
             edit(
-                "protocol/plans/Enactment.java",
-                "apexes.add(name);",
-                "write(writer, plan, owner, contents, name);")),
+                "protocol/plans/EnactRuleList.java",
+                "apexes.add(name);\n        return true;",
+                "return false;")),
         Mutation.in(
             "Wanted_new_names",
             "an empty stage that passes",

@@ -21,10 +21,10 @@ class LegacyEntriesTest {
       """
       DrainedNames: DrainTransitions Traits
       EarlierPlanners: Proposer Reconciler
-      LiveDefinition: AnswerIndex AnswerWriter ChangeKind DefinitionFeed Proposals
+      LiveDefinition: AnswerIndex AnswerWriter ChangeKind DefinitionFeed NextEndpoint
       OldAuditEntries: AuditMessages
-      OldAuditTexts: AuditEntry Protocol
-      OldCleanUp: CleanUpTransitions
+      OldAuditTexts: AuditEntry Auditing
+      OldCleanUp: KeepRuleList
       OldDrainCauses: DrainScan
       OldManualChanges: Provenances
       OldMarkerText: Markers
@@ -32,8 +32,8 @@ class LegacyEntriesTest {
       OldOrphanVotes: DriftScan HeadMoves LiveNames MissingNames
       OldPlanChanges: PlanChanges
       OldPlannerStatus: EndpointStatus
-      OldPlanners: AlarmGate ChangeKind Edit EndpointStatus GuardCheck Proposals Provenances RatisReplica
-      OldRefusalTexts: Protocol
+      OldPlanners: AlarmGate ChangeKind EndpointStatus GuardCheck NextEndpoint PlanMerge Provenances RatisReplica
+      OldRefusalTexts: Auditing Protocol
       OldRollBacks: RollBackTransition
       OldVerdicts: BackendVerdicts
       OldVersionOrder: VersionOrder

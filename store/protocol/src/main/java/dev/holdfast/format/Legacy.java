@@ -24,7 +24,7 @@ import java.lang.annotation.Target;
 /// | A rollback rejects nothing. | `OldRollBacks`, `OldPlanChanges` | `undo` |
 /// | Manual changes have no marks. | `OldManualChanges` | `Provenances` |
 /// | Guards count in simpler ways. | `OldWriteRules` | `WriteGuards` |
-/// | Cleanup keeps live plans. | `OldCleanUp` | `CleanUpTransitions` |
+/// | Cleanup keeps live plans. | `OldCleanUp` | `KeepRuleList` |
 /// | Refusals are stored as texts. | `OldRefusalTexts` | `Refusal` |
 /// | The audit log counts endpoints. | `OldAuditTexts` | `Outcome`, `Subjects` |
 ///

@@ -8,9 +8,15 @@ import dev.holdfast.protocol.controls.FreezeTransitions;
 import dev.holdfast.protocol.controls.GuardTransitions;
 import dev.holdfast.protocol.controls.OverrideTransitions;
 import dev.holdfast.protocol.controls.RollOutTransitions;
-import dev.holdfast.protocol.plans.CleanUpTransitions;
-import dev.holdfast.protocol.plans.Enactment;
-import dev.holdfast.protocol.plans.PlanTransitions;
+import dev.holdfast.protocol.core.CleanUp;
+import dev.holdfast.protocol.core.DirectWrites;
+import dev.holdfast.protocol.core.Enactment;
+import dev.holdfast.protocol.core.Planning;
+import dev.holdfast.protocol.core.SealRules;
+import dev.holdfast.protocol.plans.EnactRuleList;
+import dev.holdfast.protocol.plans.KeepRuleList;
+import dev.holdfast.protocol.plans.PlanChunks;
+import dev.holdfast.protocol.plans.SealRuleList;
 import dev.holdfast.protocol.plans.TargetTransitions;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.reports.BackendTransitions;
@@ -25,29 +31,42 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.undo.GiveBackTransition;
 import dev.holdfast.protocol.undo.RollBackTransition;
-import dev.holdfast.protocol.zones.DirectWrites;
+import dev.holdfast.protocol.zones.DirectRuleList;
 import dev.holdfast.protocol.zones.SigningTransitions;
 import dev.holdfast.protocol.zones.ZoneTransitions;
 
 /// The state machine's table of contents. For each command it has the method that carries it out.
-/// `Traits` has all else that differs from command to command.
+/// The commands of the core come first, and get their lists of rules here. `Traits` has all else
+/// that differs from command to command.
 final class CommandTable {
+
+  private static final SealRules SEAL_RULES = new SealRuleList();
 
   private CommandTable() {}
 
   /// Carries out a command whose caller has passed the check of `Permissions`.
   static Transition carryOut(State state, Command command, Change change) {
     return switch (command) {
-      case Command.OpenPlan open -> PlanTransitions.openPlan(state, open, change);
-      case Command.StageRecordSets stage -> PlanTransitions.stageRecordSets(state, stage, change);
-      case Command.SealPlan seal -> PlanTransitions.sealPlan(state, seal, change);
-      case Command.EnactPlan enact -> Enactment.enactPlan(state, enact, change);
+      case Command.OpenPlan open -> Planning.openPlan(state, open, change, SEAL_RULES);
+      case Command.StageRecordSets stage -> PlanChunks.stageRecordSets(state, stage, change);
+      case Command.SealPlan seal -> Planning.sealPlan(state, seal, change, SEAL_RULES);
+      case Command.EnactPlan enact ->
+          Enactment.enactPlan(state, enact, new EnactRuleList(state, enact, change));
+      case Command.PutRecordSets put ->
+          DirectWrites.putRecordSets(
+              state, put, new DirectRuleList(state, put.overrides(), change));
+      case Command.DeleteRecordSets delete ->
+          DirectWrites.deleteRecordSets(
+              state, delete, new DirectRuleList(state, delete.overrides(), change));
+      case Command.Transact transact ->
+          DirectWrites.transact(
+              state, transact, new DirectRuleList(state, transact.overrides(), change));
+      case Command.CleanUp cleanUp ->
+          CleanUp.cleanUp(state, cleanUp, new KeepRuleList(state, change));
+      case Command.AbandonPlan abandon ->
+          CleanUp.abandonPlan(state, abandon, new KeepRuleList(state, change));
+
       case Command.RollBack back -> RollBackTransition.rollBack(state, back, change);
-      case Command.PutRecordSets put -> DirectWrites.putRecordSets(state, put, change);
-      case Command.DeleteRecordSets delete -> DirectWrites.deleteRecordSets(state, delete, change);
-      case Command.Transact transact -> DirectWrites.transact(state, transact, change);
-      case Command.CleanUp cleanUp -> CleanUpTransitions.cleanUp(state, cleanUp, change);
-      case Command.AbandonPlan abandon -> CleanUpTransitions.abandonPlan(state, abandon, change);
       case Command.ClaimEnactment claim -> TargetTransitions.claimEnactment(state, claim, change);
       case Command.ReportEnactment report ->
           TargetTransitions.reportEnactment(state, report, change);

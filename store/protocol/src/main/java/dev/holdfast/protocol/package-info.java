@@ -3,24 +3,28 @@
 ///
 /// [dev.holdfast.protocol.Protocol#apply] has no clock, no I/O, no randomness and no logging, and
 /// never iterates over an unordered collection, so every node that applies the same log has the
-/// same state. Commands ([dev.holdfast.protocol.state.Command]) have the names and the order of the
-/// actions in `Store.tla`; one file per family carries them out. A refused command returns a
+/// same state. A refused [dev.holdfast.protocol.state.Command] returns a
 /// [dev.holdfast.protocol.state.Refusal].
+///
+/// Start with [dev.holdfast.protocol.core], which mirrors `Holdfast.tla`. This package is the frame
+/// around it: [Protocol] has the steps of every request, `CommandTable` the method of each command,
+/// and `AfterCommand` the consequences of all commands.
 ///
 /// The subpackages build on each other in this order:
 ///
 /// - `state` has the state, commands, outcomes and refusals.
+/// - `core` has plans, direct writes, the fence and cleanup.
 /// - `delta` names the changes between two states, for the code that follows the state.
 /// - `verdicts` turns the reports of planners into verdicts on backends.
 /// - `selection` selects the answer of a name from its definition, the verdicts and the drains.
-/// - `write` makes contents live, behind the fence, the freezes and the guards.
+/// - `write` has the rules for a write, such as freezes and guards.
 /// - `refresh` lets answers follow verdicts and drains.
 /// - `sources` orders plan files, and retires the names that leave them.
-/// - `plans` opens, enacts, previews and cleans up plans.
+/// - `plans` has the rules for plans, and their previews.
 /// - `traits` has the roles, the priority and the other traits of each command.
 /// - `controls` has freezes, guards, overrides, drains, rollouts and access.
 /// - `undo` rolls back names and plans.
-/// - `zones` has zones, direct writes and signing.
+/// - `zones` has zones, signing, and the rules for direct writes.
 /// - `reports` has what planners report and read.
 ///
 /// Classes that only earlier releases need are marked [dev.holdfast.format.Legacy].

@@ -5,8 +5,8 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.CleanUpTransitions;
-import dev.holdfast.protocol.plans.PlanLookup;
+import dev.holdfast.protocol.core.PlanLookup;
+import dev.holdfast.protocol.plans.KeepRuleList;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Limits;
@@ -47,7 +47,7 @@ public final class OverrideTransitions {
     }
     TreePMap<Long, GuardOverride> granted = state.overrides();
     if (state.has(Feature.SIZE_LIMITS) && granted.size() >= state.most(Limit.OVERRIDES)) {
-      granted = CleanUpTransitions.forgetExpiredOverrides(state).overrides();
+      granted = KeepRuleList.forgetExpiredOverrides(state).overrides();
       if (granted.size() >= Limit.OVERRIDES.sharedBy(change.author(), state)) {
         return Transition.refused(
             state, new Refusal.TooManyOverrides(state.most(Limit.OVERRIDES), granted.size()));

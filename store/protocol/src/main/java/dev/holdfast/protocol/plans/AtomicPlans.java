@@ -3,13 +3,14 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Enactment;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
 /// of `AtomicPlans.tla`.
 ///
 /// The store enforces them, because an enactor of an earlier release does not know that a plan is
-/// atomic, and sends it in slices. Every enactment of such a plan is atomic, and one that leaves a
-/// name out is refused.
+/// atomic, and sends it in slices. [Enactment] writes such a plan atomically, and refuses a command
+/// that leaves a name out.
 ///
 /// Suppose that plan 7 moves `app` and `db`, a guard refuses it at `db`, and somebody then puts
 /// another address at `db`. The fence now refuses plan 7 there for good, and `app` must not move
@@ -44,29 +45,13 @@ public final class AtomicPlans {
         : Optional.empty();
   }
 
-  static Command.Mode mode(Plan.Sealed plan, Command.EnactPlan command) {
-    return plan.isAtomic() ? Command.Mode.ATOMIC : command.mode();
-  }
-
-  /// Refuses the enactment of a part of an atomic plan, and that of an import's plan.
-  static Optional<Refusal> refusalOfEnactment(
+  /// Refuses the enactment of an import's plan, which only its import may make live.
+  static Optional<Refusal> refusalOfImport(
       State state, Plan.Sealed plan, Command.EnactPlan command) {
-    if (plan.is(Atomicity.PENDING) && !selectsAll(state, plan, command)) {
-      return Optional.of(new Refusal.PartOfAtomicPlan(plan.generation()));
-    }
     if (plan.is(Atomicity.IMPORT) && waitsInScope(state, plan, command.scope())) {
       return Optional.of(new Refusal.PlanOfImport(plan.generation()));
     }
     return Optional.empty();
-  }
-
-  private static boolean selectsAll(State state, Plan.Sealed plan, Command.EnactPlan command) {
-    Set<DomainName> all = plan.contents().endpoints().keySet();
-    if (command.scope() instanceof Command.Scope.Named(var named)
-        && !Set.copyOf(named).containsAll(all)) {
-      return false;
-    }
-    return !command.wantedOnly() || all.stream().allMatch(Enactment.wanted(state, plan));
   }
 
   private static boolean waitsInScope(State state, Plan.Sealed plan, Command.Scope scope) {
@@ -75,7 +60,7 @@ public final class AtomicPlans {
             ? named
             : plan.contents().endpoints().keySet();
     NameLookup names = new NameLookup(state.zones());
-    return owners.stream().anyMatch(owner -> Fence.admits(plan.generation(), names.at(owner)));
+    return owners.stream().anyMatch(owner -> Fence.passes(plan.generation(), names.at(owner)));
   }
 
   /// `done` with the pending plan that it has made live marked as applied, and without those that
@@ -105,8 +90,7 @@ public final class AtomicPlans {
               ? plan.contents().endpoints().keySet()
               : written.stream().filter(plan.contents()::covers).toList();
       if (overtakenAmong(state.zones(), plan, suspects).isPresent()) {
-        Plan.Cleaned rest =
-            CleanUpTransitions.cleaned(state, plan.with(Atomicity.OVERTAKEN), change);
+        Plan.Cleaned rest = KeepRuleList.cleaned(state, plan.with(Atomicity.OVERTAKEN), change);
         State without = state.with(state.plans().with(rest).forgettingOldCleaned());
         state =
             HeadLiveness.withDirtyHeads(
@@ -152,7 +136,7 @@ public final class AtomicPlans {
     NameLookup names = new NameLookup(zones);
     return owners.stream()
         .map(names::at)
-        .filter(name -> !Fence.admits(plan.generation(), name))
+        .filter(name -> !Fence.passes(plan.generation(), name))
         .findFirst();
   }
 }

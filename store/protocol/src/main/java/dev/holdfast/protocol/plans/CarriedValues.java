@@ -2,8 +2,8 @@ package dev.holdfast.protocol.plans;
 
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
@@ -83,7 +83,7 @@ final class CarriedValues {
   }
 
   private static boolean waitsAt(NameState name, Plan.Sealed plan) {
-    return Fence.admits(plan.generation(), name) && plan.contents().covers(name.owner());
+    return Fence.passes(plan.generation(), name) && plan.contents().covers(name.owner());
   }
 
   private static Wanted stated(Plan.Sealed plan, NameState name) {

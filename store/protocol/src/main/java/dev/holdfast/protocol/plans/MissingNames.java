@@ -5,13 +5,13 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.OrphanScan.Fate;
 import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
@@ -63,7 +63,7 @@ public final class MissingNames {
     SortedMap<DomainName, Wanted> waiting = new TreeMap<>();
     for (DomainName owner : files.plan().contents().endpoints().keySet()) {
       NameState name = preview.after().zones().at(owner);
-      if (name.zone().isPresent() && Fence.admits(files.plan().generation(), name)) {
+      if (name.zone().isPresent() && Fence.passes(files.plan().generation(), name)) {
         waiting.put(owner, preview.changeAt(owner).after());
       }
     }

@@ -3,10 +3,10 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
@@ -103,7 +103,7 @@ public final class NameOrder {
         && !plan.isOfHealth()
         && name.zone().isPresent()
         && !name.owner().isOuterSide()
-        && Fence.admits(plan.generation(), name)
+        && Fence.passes(plan.generation(), name)
         && plan.contents().covers(name.owner())
         && !plan.contents().wanted(name.owner()).isEmpty();
   }
@@ -114,7 +114,7 @@ public final class NameOrder {
       newestFirst = state.plans().sealedNewestFirst();
     }
     return newestFirst.stream()
-        .takeWhile(it -> Fence.admits(it.generation(), parent))
+        .takeWhile(it -> Fence.passes(it.generation(), parent))
         .filter(it -> it.contents().covers(parent.owner()) && !it.is(Atomicity.IMPORT))
         .findFirst()
         .filter(it -> goesFirst(parent, it.contents().wanted(parent.owner())));

@@ -4,6 +4,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Enactment;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
@@ -44,7 +45,7 @@ final class OldCleanUp {
       NameState name, Coverage coverage, Plan.Sealed plan, DomainName owner) {
     return shownAt(name, plan.generation())
         .or(() ->
-            CleanUpTransitions.isWanted(coverage, plan, owner, name.generation())
+            Enactment.isWanted(coverage, plan, owner, name.generation())
                 ? Optional.of(Outcome.Spared.WANTED)
                 : Optional.empty());
   }

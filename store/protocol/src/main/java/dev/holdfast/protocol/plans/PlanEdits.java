@@ -7,10 +7,10 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Edit;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlanEffects;
+import dev.holdfast.protocol.write.PlanMerge;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.wanted.Wanted;
@@ -147,7 +147,7 @@ public final class PlanEdits {
           versions.add(it.live());
           versions.addAll(it.history());
         });
-    if (plan() instanceof Plan.Sealed sealed && Fence.admits(sealed.generation(), name)) {
+    if (plan() instanceof Plan.Sealed sealed && Fence.passes(sealed.generation(), name)) {
       for (RecordType type : awaited(sealed, name).keySet()) {
         lowestFences.merge(
             sealed.generation(), fenceOfSet(type, name.generation(), versions), Math::min);
@@ -342,7 +342,7 @@ public final class PlanEdits {
             .filter(_ -> !followsLaterFiles(name))
             .map(it -> awaited(it, name))
             .orElseGet(TreeMap::new);
-    if (!Fence.admits(plan().generation(), name)) {
+    if (!Fence.passes(plan().generation(), name)) {
       values
           .keySet()
           .removeIf(type ->
@@ -357,7 +357,7 @@ public final class PlanEdits {
     for (Plan repeat : plans.subList(0, plans.size() - 1)) {
       if (repeat instanceof Plan.Sealed sealed
           && !sealed.origin().followsFiles()
-          && Fence.admits(sealed.generation(), name)) {
+          && Fence.passes(sealed.generation(), name)) {
         awaited(sealed, name).forEach(values::putIfAbsent);
       }
     }
@@ -394,7 +394,7 @@ public final class PlanEdits {
       Plan.Sealed plan, NameState name, int format) {
     SortedMap<RecordType, Wanted> values = new TreeMap<>();
     Optional.ofNullable(plan.contents().endpoints().get(name.owner()))
-        .flatMap(stated -> Edit.of(plan, name.owner(), stated, name, format))
+        .flatMap(stated -> PlanMerge.edit(plan, name.owner(), stated, name, format))
         .map(edit ->
             new Wanted(
                 PlanEffects.asWritten(name, edit.wanted().contents()), edit.wanted().definition()))

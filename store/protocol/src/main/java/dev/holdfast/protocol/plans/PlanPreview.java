@@ -3,11 +3,13 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.EnactRules;
+import dev.holdfast.protocol.core.Enactment;
+import dev.holdfast.protocol.core.Fence;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
@@ -72,7 +74,9 @@ public final class PlanPreview {
   /// in force, or it names endpoints that the plan lacks.
   public static List<Refusal> refusalsOfRequest(
       State state, Command.EnactPlan command, Instant now) {
-    Optional<Refusal> refusal = Enactment.refusalOfRequest(state.at(now), command);
+    State current = state.at(now);
+    Optional<Refusal> refusal =
+        Enactment.refusalOfRequest(current, command, rules(current, command));
     if (refusal.isPresent() || !(command.scope() instanceof Command.Scope.Named(var endpoints))) {
       return refusal.stream().toList();
     }
@@ -87,8 +91,9 @@ public final class PlanPreview {
   public static PlanPreview of(State before, Command.EnactPlan command, Instant now) {
     State state = before.at(now);
     Plan.Sealed plan = Enactment.plan(state, command);
-    PlanPreview preview = inMode(state, plan, command, AtomicPlans.mode(plan, command));
-    Optional<Refusal> ofPart = AtomicPlans.refusalOfEnactment(state, plan, command);
+    PlanPreview preview = inMode(state, plan, command, Enactment.modeOf(plan, command));
+    Optional<Refusal> ofPart =
+        Enactment.refusalOfScope(state, plan, command, rules(state, command));
     if (ofPart.isPresent()) {
       preview.refuseAll(state, command.scope(), ofPart.get());
     } else if (plan.is(Atomicity.PENDING)
@@ -110,9 +115,13 @@ public final class PlanPreview {
             new Command.Scope.Named(waiting),
             command.mode(),
             command.overrides());
-    Change change = new Change("", "", state.clock(), state.revision() + 1);
-    preview.assignRefusals(waiting, Enactment.write(state, plan, rest, mode, change));
+    preview.assignRefusals(waiting, Enactment.write(state, plan, rest, mode, rules(state, rest)));
     return preview;
+  }
+
+  private static EnactRules rules(State state, Command.EnactPlan command) {
+    return new EnactRuleList(
+        state, command, new Change("", "", state.clock(), state.revision() + 1));
   }
 
   /// Previews some names of a plan as an enactor writes them by default: each by itself, unless the
@@ -146,7 +155,7 @@ public final class PlanPreview {
     List<Refusal> shared = List.of(refusal);
     NameLookup names = new NameLookup(zones);
     for (DomainName owner : namesIn(scope)) {
-      if (Fence.admits(generation(), names.at(owner))) {
+      if (Fence.passes(generation(), names.at(owner))) {
         refused.putIfAbsent(owner, shared);
       }
     }
@@ -159,7 +168,7 @@ public final class PlanPreview {
     List<DomainName> waiting = new ArrayList<>();
     for (DomainName owner : owners) {
       NameState name = names.at(owner);
-      if (Fence.admits(generation(), name)) {
+      if (Fence.passes(generation(), name)) {
         waiting.add(owner);
       } else if (Fence.isAlreadyLive(generation(), name)) {
         alreadyLive++;
@@ -214,7 +223,7 @@ public final class PlanPreview {
     if (Fence.isAlreadyLive(generation(), name)) {
       return new Verdict.Unchanged(true);
     }
-    if (!Fence.admits(generation(), name)) {
+    if (!Fence.passes(generation(), name)) {
       return new Verdict.Overtaken(List.of(Fence.refusal(generation(), name)));
     }
     if (refused.containsKey(owner)) {

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Enforces the limits on the number and the size of plans, so that a faulty planner can neither
 /// block the others nor fill the memory of the nodes.
@@ -47,9 +46,9 @@ final class PlanQuota {
     return events.isEmpty() ? before : before.with(plans.forgettingOldCleaned());
   }
 
-  /// The events of the cleaned plans, followed by the events of the command itself.
-  List<Event> eventsAnd(Event... own) {
-    return Stream.concat(events.stream(), Stream.of(own)).toList();
+  /// The events of the cleaned plans.
+  List<Event> events() {
+    return List.copyOf(events);
   }
 
   /// Abandons idle plans if a limit on open plans is reached.
@@ -124,14 +123,14 @@ final class PlanQuota {
       if (enough.getAsBoolean()) {
         return;
       }
-      if (CleanUpTransitions.neededFor(before, names, coverage, plan).isEmpty()) {
+      if (KeepRuleList.neededFor(before, names, coverage, plan).isEmpty()) {
         clean(plan);
       }
     }
   }
 
   private void clean(Plan plan) {
-    Plan.Cleaned rest = CleanUpTransitions.cleaned(before, plan, change);
+    Plan.Cleaned rest = KeepRuleList.cleaned(before, plan, change);
     plans = plans.with(rest);
     events.add(new Event.PlanChanged(rest));
   }

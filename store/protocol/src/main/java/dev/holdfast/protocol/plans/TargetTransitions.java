@@ -8,6 +8,7 @@ import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.PlanLookup;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;

@@ -6,13 +6,14 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Coverage;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.WriteRuleList;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -52,7 +53,7 @@ public final class DrainedNames {
 
     this.sealed = new Coverage(state.plans(), Drain.MAX_NAMES_AT_ONCE);
     this.writer =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             drawn,
             new Writer.OldDrain(),
             drawn.lastGeneration(),

@@ -5,9 +5,9 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.SourceFiles;
@@ -86,7 +86,7 @@ public final class HeadLiveness {
       if (!owner.isWithin(stored.zone())) {
         break;
       }
-      if (Fence.admits(plan.generation(), names.at(owner)) && stored.hasOrHad(owner)) {
+      if (Fence.passes(plan.generation(), names.at(owner)) && stored.hasOrHad(owner)) {
         return true;
       }
     }
@@ -237,6 +237,6 @@ public final class HeadLiveness {
       sealedPlans = Optional.of(before.plans().sealedNewestFirst());
     }
     return sealedPlans.get().stream()
-        .anyMatch(plan -> Fence.admits(plan.generation(), name) && plan.contents().covers(owner));
+        .anyMatch(plan -> Fence.passes(plan.generation(), name) && plan.contents().covers(owner));
   }
 }

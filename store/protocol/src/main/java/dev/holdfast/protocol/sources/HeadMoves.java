@@ -6,13 +6,13 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
@@ -425,7 +425,7 @@ public final class HeadMoves {
       }
     }
     NameLookup lookup = new NameLookup(state.zones());
-    if (planned.stream().anyMatch(owner -> !Fence.admits(generation, lookup.at(owner)))) {
+    if (planned.stream().anyMatch(owner -> !Fence.passes(generation, lookup.at(owner)))) {
       // A write has overtaken the plan while it was open.
       return next.markedDirty(change);
     }

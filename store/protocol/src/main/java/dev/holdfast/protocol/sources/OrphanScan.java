@@ -5,17 +5,18 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Edit;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.WriteRuleList;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Aliases;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
@@ -215,7 +216,7 @@ public final class OrphanScan {
   static LiveWriter.Result write(State state, Writer writer, Set<DomainName> names, Change change) {
     State drawn = state.drawingGeneration();
     LiveWriter live =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             drawn, writer, drawn.lastGeneration(), Command.Mode.ATOMIC, OverrideUse.none(), change);
     for (DomainName owner : names) {
       NameState name = drawn.zones().at(owner);

@@ -3,11 +3,11 @@ package dev.holdfast.protocol.sources;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.FileSoa;
 import dev.holdfast.source.Head;
@@ -168,7 +168,7 @@ public final class SoaUpdates {
         if (Fence.isAlreadyLive(plan.generation(), name)) {
           return false;
         }
-        waits |= Fence.admits(plan.generation(), name);
+        waits |= Fence.passes(plan.generation(), name);
       }
     }
     return waits;

@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Legacy;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.plans.OldPlanChanges;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
@@ -12,13 +13,13 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.Edit;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.WriteRuleList;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +88,7 @@ final class OldRollBacks {
     }
     State drawn = state.drawingGeneration();
     LiveWriter writer =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             drawn,
             new Writer.OldRollBack(),
             drawn.lastGeneration(),

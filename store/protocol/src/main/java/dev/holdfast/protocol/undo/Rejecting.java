@@ -9,10 +9,10 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
@@ -159,7 +159,7 @@ final class Rejecting {
         .filter(name -> name.zone().filter(it -> it.name().equals(apex)).isPresent())
         .forEach(name -> {
           boolean isNewest = mayBeRepeated && inNewerFiles.add(name.owner());
-          if (isNewest || Fence.admits(waiting.generation(), name)) {
+          if (isNewest || Fence.passes(waiting.generation(), name)) {
             rejectUnreached(
                 name,
                 edits.unreached(name),
@@ -206,7 +206,7 @@ final class Rejecting {
   /// repeat.
   private Optional<Wanted> next(NameState name) {
     return sealed.stream()
-        .filter(it -> Fence.admits(it.generation(), name) && it.contents().covers(name.owner()))
+        .filter(it -> Fence.passes(it.generation(), name) && it.contents().covers(name.owner()))
         .findFirst()
         .map(it -> it.contents().wanted(name.owner()))
         .or(() ->

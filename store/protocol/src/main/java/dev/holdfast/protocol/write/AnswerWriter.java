@@ -8,10 +8,13 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.core.Draft;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.selection.RemovalLimit;
 import dev.holdfast.protocol.selection.Shape;
+import dev.holdfast.protocol.state.EndpointEvents;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
@@ -23,6 +26,7 @@ import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.NameCondition.Obstacle;
 import dev.holdfast.wanted.Placeholder;
 import dev.holdfast.wanted.SelectionStep;
+import dev.holdfast.zone.ChangesByOwner;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import java.util.Collections;
@@ -198,7 +202,7 @@ public final class AnswerWriter {
             : overrides.consumed(
                 state
                     .drawingGeneration()
-                    .with(draft.withNextSerials(state, draft.zones().with(draft.restated()))));
+                    .with(NextSerials.of(state, draft, draft.zones().with(draft.restated()))));
     return new LiveWriter.Result(
         next,
         EndpointEvents.of(draft.changed().all()),
@@ -355,7 +359,7 @@ public final class AnswerWriter {
     Proposal proposal =
         proposal(
             name, allowed.contents(), allowed.removals(), new Label(unexplained, name.basis()));
-    Draft.Trial trial = draft.tryOut(proposal);
+    Draft.Trial trial = proposal.tryIn(draft);
     return new GuardCheck(
             state, WRITER, trial.before(), trial.after(), needed, new CountedRemovals(state))
         .refusals(ChangesByOwner.of(proposal.update())).stream()

@@ -8,6 +8,7 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import java.time.Duration;

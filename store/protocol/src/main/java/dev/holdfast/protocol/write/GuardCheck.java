@@ -24,6 +24,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.ChangesByOwner;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;

@@ -6,6 +6,7 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Legacy;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.selection.Facts;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
@@ -16,6 +17,7 @@ import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -215,7 +217,7 @@ public final class LiveDefinition {
                   .toList());
     }
     for (Plan.Sealed plan : plans.get()) {
-      if (Fence.admits(plan.generation(), name) && plan.contents().covers(name.owner())) {
+      if (Fence.passes(plan.generation(), name) && plan.contents().covers(name.owner())) {
         return Optional.of(plan.contents().intent(name.owner()).definition());
       }
     }

@@ -15,6 +15,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Pools;
 import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import java.util.Optional;

@@ -4,12 +4,15 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.Plans;
+import dev.holdfast.protocol.core.Fence;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejections;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
@@ -273,7 +276,7 @@ public final class PlanEffects {
 
   /// 1 if the plan can still go live at the name, and would make a change that counts; else 0.
   private int waiting(Plan.Sealed plan, DomainName owner, NameState name, Rejections rejections) {
-    return Fence.admits(plan.generation(), name) && counts(plan, owner, name, rejections) ? 1 : 0;
+    return Fence.passes(plan.generation(), name) && counts(plan, owner, name, rejections) ? 1 : 0;
   }
 
   /// A rejection can turn a return into an edit. It never lowers the count, or it would cut a
@@ -283,7 +286,7 @@ public final class PlanEffects {
     if (name.wanted().isEmpty() && !plan.statesDefinitions()) {
       return false;
     }
-    return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name, format)
+    return PlanMerge.edit(plan, owner, plan.contents().endpoints().get(owner), name, format)
         .filter(stated -> {
           Edit allowed = RejectedValues.allowed(rejections, plan, name, stated);
           return isCounted(plan, name, stated)
@@ -301,7 +304,7 @@ public final class PlanEffects {
     if (new PlanEffects(state, state).counts(plan, owner, name, state.rejections())) {
       return ChangeKind.COUNTED;
     }
-    return Edit.of(
+    return PlanMerge.edit(
             plan, owner, plan.contents().endpoints().get(owner), name, state.rules().format())
         .map(edit -> kind(plan, name, edit))
         .orElse(ChangeKind.RESTATED);

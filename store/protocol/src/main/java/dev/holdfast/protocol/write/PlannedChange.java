@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -23,10 +24,10 @@ public record PlannedChange(
     boolean changesRecords, boolean changesPools, boolean widensPools, Wanted after) {
   /// Compares the names of a plan, as the plan lists them, with one state.
   public static Function<DomainName, PlannedChange> reader(State state, Plan.Sealed plan) {
-    Proposals proposals = proposals(state, plan);
+    NextEndpoint next = nextEndpoint(state, plan);
     return owner -> {
       NameState name = state.zones().at(owner);
-      return of(proposals, name, edit(state, plan, owner, name));
+      return of(next, name, edit(state, plan, owner, name));
     };
   }
 
@@ -34,26 +35,26 @@ public record PlannedChange(
   /// state. Another definition is a change whatever its answer would be, so no answer is selected
   /// for such a name.
   public static BiPredicate<DomainName, NameState> exists(State state, Plan.Sealed plan) {
-    Proposals proposals = proposals(state, plan);
+    NextEndpoint next = nextEndpoint(state, plan);
     return (owner, name) -> {
       Edit edit = edit(state, plan, owner, name);
       // The drift must list a name at which only a rejection keeps the plan from a change.
-      return !proposals.allowed(name, edit).equals(edit)
+      return !next.allowed(name, edit).equals(edit)
           || !edit.wanted().definition().equals(name.definition())
-          || !of(proposals, name, edit).isEmpty();
+          || !of(next, name, edit).isEmpty();
     };
   }
 
-  private static Proposals proposals(State state, Plan.Sealed plan) {
+  private static NextEndpoint nextEndpoint(State state, Plan.Sealed plan) {
     // A generation above all others passes every fence.
     State drawn = state.drawingGeneration();
-    return new Proposals(drawn, Writer.of(plan), drawn.lastGeneration(), plan.opened());
+    return new NextEndpoint(drawn, Writer.of(plan), drawn.lastGeneration(), plan.opened());
   }
 
-  private static PlannedChange of(Proposals proposals, NameState name, Edit edit) {
+  private static PlannedChange of(NextEndpoint next, NameState name, Edit edit) {
     Wanted after =
         name.zone().isPresent()
-            ? proposals.of(name, edit).update().after().live().wanted()
+            ? next.propose(name, edit).update().after().live().wanted()
             : edit.wanted();
     boolean redefines = !after.definition().equals(name.definition());
     return new PlannedChange(
@@ -66,7 +67,7 @@ public record PlannedChange(
   }
 
   private static Edit edit(State state, Plan.Sealed plan, DomainName owner, NameState name) {
-    return Edit.of(
+    return PlanMerge.edit(
             plan, owner, plan.contents().endpoints().get(owner), name, state.rules().format())
         .orElseGet(() -> new Edit(plan.contents().wanted(owner)));
   }

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.write;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Retirement;
+import dev.holdfast.protocol.core.Draft;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;

@@ -1,9 +1,11 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.Edit;
 import java.util.SequencedMap;
 
 /// The write of every undo: of the rollback of a name or of a plan, and of an abort.
@@ -25,7 +27,7 @@ public final class Undo {
       OverrideUse overrides,
       Change change) {
     LiveWriter live =
-        new LiveWriter(drawn, writer, drawn.lastGeneration(), mode, overrides, change);
+        WriteRuleList.liveWriter(drawn, writer, drawn.lastGeneration(), mode, overrides, change);
     earlier.forEach((owner, edit) -> live.write(drawn.zones().at(owner), edit));
     return live.conclude();
   }

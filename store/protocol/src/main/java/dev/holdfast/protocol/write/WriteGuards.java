@@ -2,8 +2,10 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.core.Draft;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.zone.ChangesByOwner;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
@@ -39,7 +41,7 @@ final class WriteGuards {
       return List.of();
     }
     EndpointUpdate update = proposal.update();
-    Draft.Trial trial = draft.tryOut(proposal);
+    Draft.Trial trial = proposal.tryIn(draft);
     OverrideUse needed = overrides.fork();
     GuardCheck check =
         new GuardCheck(state, writer, trial.before(), trial.after(), needed, removals);

@@ -2,10 +2,10 @@ package dev.holdfast.protocol.zones;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.protocol.state.EndpointEvents;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.EndpointEvents;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;

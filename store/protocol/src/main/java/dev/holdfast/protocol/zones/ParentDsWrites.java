@@ -1,15 +1,16 @@
 package dev.holdfast.protocol.zones;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.KnownDs;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.ParentDs;
+import dev.holdfast.protocol.write.WriteRuleList;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -82,7 +83,7 @@ final class ParentDsWrites {
     }
     State drawn = made.state().drawingGeneration();
     LiveWriter writer =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             drawn,
             new Writer.Signer(),
             drawn.lastGeneration(),

@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Outcome;
@@ -12,8 +13,8 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.KnownDs;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.WriteRuleList;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -180,7 +181,7 @@ final class SigningStart {
         });
     State drawn = owners.isEmpty() ? signed : signed.drawingGeneration();
     LiveWriter writer =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             drawn,
             new Writer.Signer(),
             drawn.lastGeneration(),

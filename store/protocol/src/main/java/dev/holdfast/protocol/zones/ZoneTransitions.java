@@ -8,7 +8,8 @@ import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.PlanLookup;
+import dev.holdfast.protocol.core.LiveWriter;
+import dev.holdfast.protocol.core.PlanLookup;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;
@@ -16,8 +17,8 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.WriteRuleList;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -55,7 +56,7 @@ public final class ZoneTransitions {
     Zone zone = created(state, name, command.soa());
     State created = drawn.with(drawn.zones().with(zone));
     LiveWriter writer =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             created,
             new Writer.Direct(),
             drawn.lastGeneration(),
@@ -114,7 +115,7 @@ public final class ZoneTransitions {
     State prepared = state.with(state.zones().with(zone));
     SignedImport signing = new SignedImport(prepared, name, plan.contents());
     LiveWriter writer =
-        new LiveWriter(
+        WriteRuleList.liveWriter(
             prepared,
             new Writer.Import(signing.isSigned()),
             plan.generation(),

@@ -5,8 +5,8 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rejection.Rejection;
@@ -245,7 +245,7 @@ final class RangeReader {
           (owner, _) -> {
             read.add(plan.generation());
             NameState name = lookup.at(owner);
-            if (Fence.admits(plan.generation(), name)) {
+            if (Fence.passes(plan.generation(), name)) {
               of(plan).waiting().add(owner);
               waiting.add(
                   new Waiting(

@@ -5,6 +5,7 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.delta.HealthChanged;
 import dev.holdfast.protocol.delta.StateChange;
 import dev.holdfast.protocol.delta.StateChange.ClockMoved;
@@ -32,7 +33,6 @@ import dev.holdfast.protocol.delta.ZoneChange.UsageCounted;
 import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
 import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.rollout.RollOut;
@@ -372,7 +372,7 @@ public final class WaitingNames {
     private boolean mayWait(NameState name) {
       return after.plans().sealedNewestFirst().stream()
           .anyMatch(plan ->
-              Fence.admits(plan.generation(), name)
+              Fence.passes(plan.generation(), name)
                   && first(plan.contents().endpoints().tailMap(name.owner(), true))
                       .filter(it -> it.plain().equals(name.owner()))
                       .isPresent());

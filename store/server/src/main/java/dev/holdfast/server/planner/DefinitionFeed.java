@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.delta.HealthChanged;
 import dev.holdfast.protocol.delta.StateChange;
 import dev.holdfast.protocol.delta.StateChange.ClockMoved;
@@ -36,7 +37,6 @@ import dev.holdfast.protocol.delta.ZoneChange.ZoneCreated;
 import dev.holdfast.protocol.delta.ZoneChange.ZoneDeleted;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.LiveDefinition;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.RollOut;
@@ -251,7 +251,7 @@ public final class DefinitionFeed {
       Optional.ofNullable(copies(name.zone()).get(owner))
           .ifPresent(copy -> all.add(copy.definition()));
       for (Plan.Sealed plan : plans) {
-        if (Fence.admits(plan.generation(), name)) {
+        if (Fence.passes(plan.generation(), name)) {
           all.add(plan.contents().intent(owner).definition());
         }
       }
@@ -378,7 +378,7 @@ public final class DefinitionFeed {
 
     private static Optional<DomainName> waitsIn(Plan.Sealed plan, NameState name) {
       return Optional.of(name.zone().map(Zone::name).orElse(DomainName.ROOT))
-          .filter(_ -> Fence.admits(plan.generation(), name));
+          .filter(_ -> Fence.passes(plan.generation(), name));
     }
 
     /// The names at and below `apex` whose values have a definition.
@@ -397,7 +397,7 @@ public final class DefinitionFeed {
             .intents()
             .forEach((owner, intent) -> {
               if (!intent.definition().isEmpty()
-                  && Fence.admits(plan.generation(), one.zones().at(owner))) {
+                  && Fence.passes(plan.generation(), one.zones().at(owner))) {
                 unsent.add(owner);
               }
             });

@@ -10,13 +10,13 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.ParentSide;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -238,7 +238,7 @@ public final class Reasons {
                 .map(names::at)
                 .filter(name ->
                     name.zone().map(Zone::name).equals(Optional.of(apex))
-                        && Fence.admits(plan.generation(), name))
+                        && Fence.passes(plan.generation(), name))
                 .map(NameState::owner));
   }
 
@@ -371,7 +371,7 @@ public final class Reasons {
     long newest = 0;
     for (PlanLookup lookup : newestFirst) {
       Plan.Sealed plan = lookup.plan;
-      if (!Fence.admits(plan.generation(), name)) {
+      if (!Fence.passes(plan.generation(), name)) {
         return;
       }
       boolean followsFiles = plan.origin().followsFiles();

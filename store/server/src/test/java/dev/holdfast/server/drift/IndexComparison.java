@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.reason.Reason;
 import dev.holdfast.server.reason.Reasons;
@@ -66,7 +66,7 @@ final class IndexComparison {
           plan,
           plan.contents().endpoints().keySet().stream()
               .filter(it ->
-                  Fence.admits(plan.generation(), state.zones().at(it))
+                  Fence.passes(plan.generation(), state.zones().at(it))
                       && taken.add(state.zones().at(it).owner()))
               .toList());
     }

@@ -1,6 +1,5 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.state;
 
-import dev.holdfast.protocol.state.Event;
 import dev.holdfast.zone.EndpointUpdate;
 import java.util.AbstractList;
 import java.util.Collection;

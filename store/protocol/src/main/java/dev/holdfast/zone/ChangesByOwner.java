@@ -1,7 +1,6 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.zone;
 
 import dev.holdfast.record.DomainName;
-import dev.holdfast.zone.EndpointUpdate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,7 +12,7 @@ import java.util.Map;
 ///
 /// A whole plan is proposed in the order of its names and searched in place, because an index of
 /// two million names would take more memory than the changes.
-final class ChangesByOwner {
+public final class ChangesByOwner {
 
   private final List<EndpointUpdate> changes = new ArrayList<>();
 
@@ -21,18 +20,18 @@ final class ChangesByOwner {
   /// order of their names.
   private final Map<DomainName, Integer> index = new HashMap<>();
 
-  static ChangesByOwner of(EndpointUpdate change) {
+  public static ChangesByOwner of(EndpointUpdate change) {
     ChangesByOwner one = new ChangesByOwner();
     one.put(change);
     return one;
   }
 
-  boolean contains(DomainName owner) {
+  public boolean contains(DomainName owner) {
     return place(owner) >= 0;
   }
 
   /// Adds a change, or puts it in place of the one of the same owner.
-  void put(EndpointUpdate change) {
+  public void put(EndpointUpdate change) {
     int place = place(change.owner());
     if (place >= 0) {
       changes.set(place, change);
@@ -79,16 +78,16 @@ final class ChangesByOwner {
     return -1;
   }
 
-  Collection<EndpointUpdate> all() {
+  public Collection<EndpointUpdate> all() {
     return Collections.unmodifiableList(changes);
   }
 
   /// The changes after the first `skipped` ones.
-  Collection<EndpointUpdate> from(int skipped) {
+  public Collection<EndpointUpdate> from(int skipped) {
     return skipped == 0 ? all() : changes.subList(skipped, changes.size());
   }
 
-  int size() {
+  public int size() {
     return changes.size();
   }
 }

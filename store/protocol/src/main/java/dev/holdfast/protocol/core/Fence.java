@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.core;
 
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.zone.NameState;
@@ -12,17 +12,17 @@ public final class Fence {
 
   private Fence() {}
 
-  /// `g > LiveGeneration(e)`. A name that has never been written has the floor of its zone.
-  public static boolean admits(long generation, NameState name) {
+  /// `generation > fence[name]`. A name that has never been written has the floor of its zone.
+  public static boolean passes(long generation, NameState name) {
     return generation > name.generation();
   }
 
-  /// `AlreadyLive(g, e)`. A second enactor of the same plan has nothing to do, and is not refused.
+  /// A second enactor of the same plan has nothing to do, and is not refused.
   public static boolean isAlreadyLive(long generation, NameState name) {
     return name.endpoint().isPresent() && name.endpoint().get().live().fence() == generation;
   }
 
-  /// The refusal of a generation that is neither admitted nor already live.
+  /// The refusal of a generation that neither passes nor is already live.
   public static Refusal refusal(long generation, NameState name) {
     return new Refusal.StaleGeneration(name.owner(), name.generation(), generation);
   }

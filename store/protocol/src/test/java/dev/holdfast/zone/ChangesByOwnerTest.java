@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.zone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,10 +12,6 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.zone.EndpointUpdate;
-import dev.holdfast.zone.Serial;
-import dev.holdfast.zone.Soa;
-import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

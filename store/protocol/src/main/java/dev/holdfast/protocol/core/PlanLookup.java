@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.plans;
+package dev.holdfast.protocol.core;
 
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
@@ -6,7 +6,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 
 /// The result of looking for a plan that must be open or sealed: the plan, or the refusal of the
-/// command.
+/// command. This is `plan \in opened` and `plan \in plans` in `Holdfast.tla`.
 public sealed interface PlanLookup<P extends Plan> {
 
   record Found<P extends Plan>(P plan) implements PlanLookup<P> {}

@@ -1,23 +1,21 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.core;
 
-import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.ChangesByOwner;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.Zones;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /// The zones with the writes of one command so far. A refused command discards its draft.
 ///
 /// Each separate write would copy a path of the zone's tree. So the draft collects the writes, and
 /// merges them into the zones only when a rule has to see them there.
-final class Draft {
+public final class Draft {
 
   /// The zones before and after one update, as far as the guards of that update can see them.
-  record Trial(EndpointUpdate update, Zones before, Zones after) {}
+  public record Trial(EndpointUpdate update, Zones before, Zones after) {}
 
   private final ChangesByOwner changed = new ChangesByOwner();
 
@@ -30,32 +28,32 @@ final class Draft {
   /// How many of the changed endpoints are merged into `zones`.
   private int merged;
 
-  /// The last trial that had to write its update. [#makeLive] does not repeat that work.
+  /// If the update of this trial is accepted, [#makeLive] need not merge it again.
   private Optional<Trial> lastTrial = Optional.empty();
 
-  Draft(Zones live) {
+  public Draft(Zones live) {
     this.zones = live;
   }
 
-  boolean has(DomainName owner) {
+  public boolean has(DomainName owner) {
     return changed.contains(owner) || restated.contains(owner);
   }
 
-  int size() {
+  public int size() {
     return changed.size() + restated.size();
   }
 
   /// The writes that give endpoints other record sets.
-  ChangesByOwner changed() {
+  public ChangesByOwner changed() {
     return changed;
   }
 
-  Collection<EndpointUpdate> restated() {
+  public Collection<EndpointUpdate> restated() {
     return restated.all();
   }
 
   /// The zones with all writes of [#changed].
-  Zones zones() {
+  public Zones zones() {
     if (merged < changed.size()) {
       zones = zones.with(changed.from(merged));
       merged = changed.size();
@@ -63,35 +61,23 @@ final class Draft {
     return zones;
   }
 
-  Trial tryOut(Proposal proposal) {
-    EndpointUpdate update = proposal.update();
-    if (proposal.holds()) {
-      return new Trial(update, zones(), zones());
-    }
-    if (AffectedAliases.isIsolated(update, zones.aliases())) {
-      return new Trial(update, zones, zones);
-    }
+  /// The zones with some of the writes of [#changed], for a rule to which the others do not matter.
+  public Zones mergedSoFar() {
+    return zones;
+  }
+
+  /// Shows the zones with one more write, which does not become part of the draft.
+  public Trial tryOut(EndpointUpdate update) {
     Trial trial = new Trial(update, zones(), zones().with(List.of(update)));
     lastTrial = Optional.of(trial);
     return trial;
   }
 
-  void makeLive(Proposal proposal) {
-    (proposal.holds() ? restated : changed).put(proposal.update());
-    if (lastTrial.isPresent() && lastTrial.get().update() == proposal.update()) {
+  public void makeLive(WriteRules.Accepted write) {
+    (write.holds() ? restated : changed).put(write.update());
+    if (lastTrial.isPresent() && lastTrial.get().update() == write.update()) {
       zones = lastTrial.get().after();
       merged = changed.size();
     }
-  }
-
-  /// `written` with the next serial of each zone in which an endpoint has changed.
-  Zones withNextSerials(State state, Zones written) {
-    Set<DomainName> apexes = new TreeSet<>();
-    changed.all().forEach(update -> apexes.add(update.zone().name()));
-    Zones next = written;
-    for (DomainName apex : apexes) {
-      next = next.with(DeletedNames.afterWrite(state, next.find(apex).orElseThrow().nextVersion()));
-    }
-    return next;
   }
 }
