@@ -17,6 +17,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.traits.NeededRoles;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
+import dev.holdfast.server.change.UsableOverrides;
 import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
 import dev.holdfast.v1.RequestHeader;
@@ -280,11 +281,8 @@ public final class UpdateTransaction {
     RequestHeader header =
         RequestHeader.newBuilder().setRequestId(id).setReason(order.reason()).build();
     boolean isOperator =
-        update.changed().keySet().stream()
-            .allMatch(name ->
-                Permissions.judge(state, order.caller(), Role.OPERATOR, new Area.Name(name))
-                    .isEmpty());
-    TransactRequest request = TransactMessage.of(state, update, header, isOperator);
+        UsableOverrides.mayUseAll(state, order.caller(), update.changed().keySet());
+    TransactRequest request = TransactMessage.of(state, update, header, order.caller());
     long began = nanos.getAsLong();
     boolean mayBeInLog = false;
     while (true) {
