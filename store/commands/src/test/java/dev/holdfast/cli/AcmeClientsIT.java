@@ -34,10 +34,7 @@ class AcmeClientsIT {
     zone.follow("Certificates");
 
     try (ChildProcess _ = pebble().start()) {
-      await()
-          .atMost(TestTimeouts.WAIT)
-          .ignoreExceptions()
-          .untilAsserted(() -> new Socket("127.0.0.1", authority).close());
+      awaitAuthority();
       for (int host = 1; host <= 4; host++) {
         String name = "host%d.eu.example".formatted(host);
         boolean isLego = host % 2 == 1;
@@ -54,6 +51,31 @@ class AcmeClientsIT {
 
     assertThat(zone.spendBudget()).isEqualTo(6);
     assertKeyWritesNothingElse();
+  }
+
+  @Test
+  void legoGetsACertificateThroughThePowerDnsApi() throws Exception {
+    zone = new RecommendedZone(directory);
+    zone.createPowerDnsToken();
+    String name = "host1.eu.example";
+
+    try (ChildProcess _ = pebble().start()) {
+      awaitAuthority();
+      order(
+          lego("pdns", zone.powerDnsConfiguration("lego", "ini"), name)
+              .withVariables(Map.of("PDNS_POLLING_INTERVAL", "1")));
+    }
+
+    assertThat(directory.resolve("lego/certificates/%s.crt".formatted(name))).isNotEmptyFile();
+    assertThat(zone.values("_acme-challenge.%s.".formatted(name), "TXT")).isEmpty();
+    assertThat(zone.spendBudget()).isEqualTo(6);
+  }
+
+  private void awaitAuthority() {
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .ignoreExceptions()
+        .untilAsserted(() -> new Socket("127.0.0.1", authority).close());
   }
 
   /// Pebble's timeout for DNS is short and fixed, so a pause of the machine can fail one order.
@@ -103,26 +125,27 @@ class AcmeClientsIT {
   }
 
   private Program lego(String name) throws IOException {
+    return lego("rfc2136", zone.configuration("lego", "ini", "acme.key"), name)
+        .withVariables(
+            Map.of(
+                "RFC2136_DNS_TIMEOUT", "60",
+                "RFC2136_SEQUENCE_INTERVAL", "0",
+                "RFC2136_POLLING_INTERVAL", "1"));
+  }
+
+  /// @param variables one assignment in each line
+  private Program lego(String provider, String variables, String name) {
     Map<String, String> settings =
-        zone.configuration("lego", "ini", "acme.key")
+        variables
             .lines()
             .map(line -> line.split("=", 2))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     String command =
-        "lego --accept-tos --email ada@example --server https://127.0.0.1:%d/dir --dns rfc2136"
-            + " --dns.resolvers %s --dns.disable-cp --dns-timeout 60 --path lego -d %s -d *.%3$s run";
-    return zone.program(command.formatted(authority, zone.server(), name).split(" "))
+        "lego --accept-tos --email ada@example --server https://127.0.0.1:%d/dir --dns %s"
+            + " --dns.resolvers %s --dns.disable-cp --dns-timeout 60 --path lego -d %s -d *.%4$s run";
+    return zone.program(command.formatted(authority, provider, zone.server(), name).split(" "))
         .withVariables(settings)
-        .withVariables(
-            Map.of(
-                "LEGO_CA_CERTIFICATES",
-                "tls.pem",
-                "RFC2136_DNS_TIMEOUT",
-                "60",
-                "RFC2136_SEQUENCE_INTERVAL",
-                "0",
-                "RFC2136_POLLING_INTERVAL",
-                "1"));
+        .withVariables(Map.of("LEGO_CA_CERTIFICATES", "tls.pem"));
   }
 
   private Program certbot(String name) throws IOException {

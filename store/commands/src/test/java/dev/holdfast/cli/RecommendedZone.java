@@ -31,12 +31,15 @@ final class RecommendedZone implements AutoCloseable {
 
   private static final Path TASKS = Path.of("../../docs/tasks");
   private static final String PROGRAMS = "update-clients.md";
+  private static final String POWERDNS = "powerdns-api.md";
+  private static final String HTTP_IN_MANUAL = "127.0.0.1:7301";
   private static final String PORT_IN_MANUAL = "7211";
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
   private static final Pattern INTO_FILE = Pattern.compile("\\(umask 077; (.*) > (\\S+)\\)");
   private static final int HOSTS = 30;
 
-  private final TestCluster cluster = TestCluster.start(TestNodeFile.single().withSecret());
+  private final TestCluster cluster =
+      TestCluster.start(TestNodeFile.single().withSecret().with("powerdns_api.enabled", true));
   private final int port = cluster.leader().config().self().dns().port();
   private final Path directory;
 
@@ -72,7 +75,7 @@ final class RecommendedZone implements AutoCloseable {
   }
 
   private static String block(String page, String heading, String language) throws IOException {
-    Pattern block = Pattern.compile("(?ms)^```%s\n(.*?)^```$".formatted(language));
+    Pattern block = Pattern.compile("(?ms)^ *```%s\n(.*?)^ *```$".formatted(language));
     return Stream.of(Files.readString(TASKS.resolve(page)).split("(?m)^##+ "))
         .filter(section -> section.startsWith(heading + "\n"))
         .flatMap(section -> block.matcher(section).results())
@@ -87,8 +90,23 @@ final class RecommendedZone implements AutoCloseable {
     runAll(block(PROGRAMS, heading, "sh"));
   }
 
+  /// Runs the commands that give a tool its token for the PowerDNS API.
+  void createPowerDnsToken() throws IOException {
+    runAll(block(POWERDNS, "Enable the API", "sh"));
+  }
+
+  /// The manual's configuration of a tool that uses the PowerDNS API.
+  String powerDnsConfiguration(String heading, String language) throws IOException {
+    return withHttpAddress(block(POWERDNS, heading, language));
+  }
+
+  /// A text of the manual with this node's HTTP address.
+  String withHttpAddress(String text) {
+    return text.replace(HTTP_IN_MANUAL, cluster.leader().config().self().http().toString());
+  }
+
   private void runAll(String commands) throws IOException {
-    for (String line : commands.lines().toList()) {
+    for (String line : commands.lines().map(String::strip).toList()) {
       var redirected = INTO_FILE.matcher(line);
       if (redirected.matches()) {
         Files.writeString(

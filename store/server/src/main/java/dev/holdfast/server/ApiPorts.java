@@ -13,17 +13,20 @@ import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.console.Console;
 import dev.holdfast.server.gateway.Gateway;
 import dev.holdfast.server.gateway.JsonApi;
+import dev.holdfast.server.http.HttpHandler;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
 import dev.holdfast.server.metrics.CallMeter;
 import dev.holdfast.server.parts.Closer;
 import dev.holdfast.server.parts.NodeParts;
+import dev.holdfast.server.powerdns.PowerDnsApi;
 import dev.holdfast.server.service.Services;
 import dev.holdfast.server.tracing.Tracing;
 import dev.holdfast.server.translation.refusal.Refusals;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -67,11 +70,18 @@ final class ApiPorts {
 
   void openHttp(OwnAddresses addresses, NodeReadiness readiness) {
     Gateway gateway = gateway();
+    Map<String, HttpHandler> directories = new HashMap<>();
+    directories.put(Console.PATH, console(gateway));
+    directories.put(JsonApi.PATHS, new JsonApi(gateway));
+    if (node.config().hasPowerDnsApi()) {
+      directories.put(
+          PowerDnsApi.PATH, new PowerDnsApi(gateway, () -> node.replica().applied().state()));
+    }
     Pages pages =
         new Pages(
             new HttpPages.PageAccess(authentication, gate)::refusal,
             HttpPages.of(node.context().metrics(), readiness),
-            Map.of(Console.PATH, console(gateway), JsonApi.PATHS, new JsonApi(gateway)),
+            directories,
             Console.PATH);
     node.context()
         .closing()

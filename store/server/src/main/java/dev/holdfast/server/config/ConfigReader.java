@@ -47,7 +47,8 @@ final class ConfigReader {
         new NodeConfig.Journal(
             values.get(Keys.JOURNAL_MAX_AGE), values.get(Keys.JOURNAL_MAX_SIZE).orElse(0L)),
         values.get(Keys.BACKUP_MAX_AGE),
-        TrafficConfig.of(values));
+        TrafficConfig.of(values),
+        values.get(Keys.POWERDNS_API_ENABLED));
   }
 
   /// The IPv6 wildcard takes IPv4 too, so both wildcards with one port are one socket.

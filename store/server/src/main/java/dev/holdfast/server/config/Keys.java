@@ -424,6 +424,13 @@ final class Keys {
           "1GiB",
           "The maximum size of the audit log's files. Above it, the node deletes the oldest ones. With `off`, the node writes no audit log to disk.");
 
+  static final Key<Boolean> POWERDNS_API_ENABLED =
+      key(
+          "powerdns_api.enabled",
+          ValueTypes.FLAG,
+          "false",
+          "Serves the [PowerDNS-compatible API](../tasks/powerdns-api.md) under `/api` on the HTTP port.");
+
   static final Key<Boolean> TRAFFIC_LISTS =
       key(
           "traffic.lists",

@@ -38,7 +38,8 @@ public record NodeConfig(
     Listen listen,
     Journal journal,
     Optional<Duration> backupMaxAge,
-    TrafficConfig traffic) {
+    TrafficConfig traffic,
+    boolean hasPowerDnsApi) {
 
   public NodeConfig {
     members = List.copyOf(members);
