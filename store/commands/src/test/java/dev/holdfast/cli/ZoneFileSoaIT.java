@@ -62,6 +62,22 @@ class ZoneFileSoaIT {
   }
 
   @Test
+  void failOnWarningsKeepsTheSoaIfTheChangeHasAWarning() throws IOException {
+    String outer = "warned.file-soa.test.";
+    String undelegated = "inner." + outer;
+    done("zone", "import", write(outer, 1, 60));
+    done("zone", "set-soa", outer, "--minimum", "7", "--fail-on-warnings");
+    done("zone", "import", write(undelegated, 1, 60));
+
+    done("zone", "set-soa", undelegated, "--minimum", "7");
+    Cli refused =
+        SharedNode.run("zone", "set-soa", undelegated, "--minimum", "8", "--fail-on-warnings");
+
+    assertThat(refused.err()).contains("missing-delegation", "fail-on-warnings");
+    assertThat(live(undelegated)).isEqualTo("2 7");
+  }
+
+  @Test
   void aSourceWaitsForAFreezeAndLeavesAManualChange() throws IOException {
     String zone = "source.file-soa.test.";
     String file = write(zone, 100, 3600);

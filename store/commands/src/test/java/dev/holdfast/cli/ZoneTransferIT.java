@@ -105,6 +105,19 @@ class ZoneTransferIT {
   }
 
   @Test
+  void failOnWarningsEndsAFollowerBeforeACopyWithAWarning() throws Exception {
+    Update update = new Update(Name.fromConstantString("refused.test."));
+    update.add(Name.fromConstantString("typo.refused.test."), Type.TXT, 60, "\" space\"");
+    send(update);
+
+    Cli follower = SharedNode.run(from("zone", "follow", "refused.test.", "--fail-on-warnings"));
+
+    assertThat(follower.exitCode()).isOne();
+    assertThat(follower.err()).contains("fail-on-warnings");
+    assertThat(listed()).doesNotContain("refused.test.");
+  }
+
+  @Test
   void neverEndsAnOperatorsFreezeWhateverItsReason() {
     SharedNode.done("zone", "create", "unfollowed.test.", "--name-server", "ns1.example.");
     SharedNode.done(
@@ -162,6 +175,10 @@ class ZoneTransferIT {
     } else {
       update.delete(owner);
     }
+    send(update);
+  }
+
+  private void send(Update update) throws IOException {
     SimpleResolver resolver = new SimpleResolver(bind.address());
     resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);

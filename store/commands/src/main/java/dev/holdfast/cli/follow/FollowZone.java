@@ -3,6 +3,7 @@ package dev.holdfast.cli.follow;
 import dev.holdfast.agents.primary.PrimaryServer;
 import dev.holdfast.cli.agent.UntilTerminated;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.console.Addresses;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -13,6 +14,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.translation.FreezeText;
+import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.Zone;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -73,9 +75,14 @@ public final class FollowZone extends ClusterCommand {
               + " the primary's zone.")
   private boolean replace;
 
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    FollowedZone zone = new FollowedZone(client, DomainName.of(name));
+    warnings.requireChecks(client);
+    FollowedZone zone =
+        new FollowedZone(
+            client, DomainName.of(name), warnings.in(RequestHeader.getDefaultInstance()));
     PrimaryServer primary = server.required();
     zone.find().ifPresent(this::requireFollowed);
     primary.soa(zone.name());

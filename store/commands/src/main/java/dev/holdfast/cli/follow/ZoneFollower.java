@@ -46,6 +46,7 @@ final class ZoneFollower {
   /// Returns when the zone was taken over.
   ///
   /// @throws CommandException if the zone is unfrozen, perhaps for another reason
+  /// @throws RefusedException if `--fail-on-warnings` refuses a copy
   void run() throws InterruptedException {
     while (true) {
       long next = System.nanoTime() + refresh().toNanos();
@@ -95,6 +96,9 @@ final class ZoneFollower {
           .ifPresent(warning -> log.warn("Zone {} of {}: {}", zone.name(), primary, warning));
       return Duration.ofSeconds(copy.orElseThrow().soa().getRefresh());
     } catch (RuntimeException failed) {
+      if (failed instanceof RefusedException refused && refused.names("fail-on-warnings")) {
+        throw refused;
+      }
       interrupted |= failed instanceof HoldfastException && !(failed instanceof RefusedException);
       log.warn("Zone {} could not be refreshed. {}", zone.name(), failed.getMessage());
       return copy.map(held -> Duration.ofSeconds(held.soa().getRetry())).orElse(POLL_INTERVAL);

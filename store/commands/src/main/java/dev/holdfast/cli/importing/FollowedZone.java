@@ -43,12 +43,18 @@ import org.slf4j.LoggerFactory;
 /// changes, and the purpose of the freeze marks it as followed.
 ///
 /// An import needs the zone unfrozen for a moment.
-public record FollowedZone(HoldfastClient client, DomainName name) {
+///
+/// @param header of each import
+public record FollowedZone(HoldfastClient client, DomainName name, RequestHeader header) {
 
   private static final Logger log = LoggerFactory.getLogger(FollowedZone.class);
 
   private static final String NEVER_EMPTY = "never-empty";
   private static final Duration OVERRIDE = Duration.ofMinutes(1);
+
+  public FollowedZone(HoldfastClient client, DomainName name) {
+    this(client, name, RequestHeader.getDefaultInstance());
+  }
 
   public Optional<Zone> find() {
     return client.zones().find(name.toString());
@@ -180,7 +186,7 @@ public record FollowedZone(HoldfastClient client, DomainName name) {
   }
 
   private ZoneResult replace(FoundZone found, List<Long> overrides) {
-    ZoneImport load = new ZoneImport(client, RequestHeader.getDefaultInstance(), overrides);
+    ZoneImport load = new ZoneImport(client, header, overrides);
     return new ZoneUpdate(load, ImportOptions.REPLACE, KnownZones.UNKNOWN)
         .run(found, "copy of " + found.file());
   }

@@ -2,6 +2,7 @@ package dev.holdfast.cli.zone;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.FailOnWarnings;
 import dev.holdfast.cli.connect.SoaImport;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -65,6 +66,7 @@ final class SetSoa extends ClusterCommand {
   private String reason = "new SOA record";
 
   @Mixin private SoaOptions fields = new SoaOptions();
+  @Mixin private FailOnWarnings warnings = new FailOnWarnings();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
@@ -88,7 +90,7 @@ final class SetSoa extends ClusterCommand {
             .importPlan(
                 SoaImport.request(
                         zone, soa.build(), serial.map(Serial::bits).orElse(zone.getSerial()))
-                    .setHeader(ChangeOptions.header(reason, ""))
+                    .setHeader(warnings.in(ChangeOptions.header(reason, "")))
                     .build());
     boolean raised = serial.filter(wanted -> wanted.bits() != zone.getSerial()).isPresent();
     String result =
