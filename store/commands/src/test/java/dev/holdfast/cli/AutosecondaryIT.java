@@ -93,7 +93,7 @@ class AutosecondaryIT {
       powerDns.close();
       Cli unanswered = run(cluster, "zone", "notify", "eu.example.");
       assertThat(unanswered.exitCode()).isOne();
-      assertThat(unanswered.out()).contains("failed: ");
+      assertThat(unanswered.out()).contains("failed: no response");
     }
 
     private static String write(Path directory, String zone) throws IOException {

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Finds the zone paths in one directory, without reading any file. A zone path is a plan file or
-/// the directory of a split zone. The planner's path may itself be one zone path.
+/// Finds the zone paths in one directory. It reads only the files whose SOA can decide their zone.
+/// A zone path is a plan file or the directory of a split zone. The planner's path may itself be
+/// one zone path.
 final class TopDirectory implements AutoCloseable {
 
   record ZonePath(DomainName zone, Path path) {}
@@ -142,10 +144,32 @@ final class TopDirectory implements AutoCloseable {
         known.remove(entry).forEach(changed::add);
       }
     }
+    for (Path entry : isScan ? known.keySet() : touched) {
+      if (known.containsKey(entry) && layout.mayGoBySoa(entry)) {
+        followSoa(entry, changed);
+      }
+    }
     List<ZonePath> all =
         isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
     return new Found(
         Optional.empty(), changed, listing.replaced(), all, others, misnamed, known.size());
+  }
+
+  /// Adds the zone that an edit has given the entry. Its former zone keeps the path, and decides by
+  /// itself whether the file has left it or is damaged.
+  private void followSoa(Path entry, List<ZonePath> changed) {
+    List<ZonePath> before = known.get(entry);
+    if (before.isEmpty()) {
+      return;
+    }
+    layout
+        .zoneOfSoa(entry)
+        .map(zone -> new ZonePath(zone, entry))
+        .filter(now -> !before.contains(now))
+        .ifPresent(now -> {
+          known.put(entry, Stream.concat(before.stream(), Stream.of(now)).toList());
+          changed.add(now);
+        });
   }
 
   private List<ZonePath> zonePaths(Path entry) {

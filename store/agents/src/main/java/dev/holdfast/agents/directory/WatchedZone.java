@@ -272,8 +272,10 @@ final class WatchedZone implements AutoCloseable {
     }
     accessed = file;
     FileStamp stamp = context.stamp(file);
-    if (stamp.kind() == FileStamp.Kind.DIRECTORY) {
-
+    boolean hasLeft =
+        zonePaths.contains(file)
+            && layout.zoneOfSoa(file).filter(it -> !it.equals(zone)).isPresent();
+    if (stamp.kind() == FileStamp.Kind.DIRECTORY || hasLeft) {
       stamp = FileStamp.MISSING;
     }
     if (debouncer.update(file, stamp)) {

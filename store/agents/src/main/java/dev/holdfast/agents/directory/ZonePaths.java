@@ -22,7 +22,7 @@ final class ZonePaths {
     Collection<String> names(Path directory) throws IOException;
   }
 
-  private record TopEntry(Path path, List<DomainName> zones, boolean isSplit) {}
+  private record TopEntry(Path path, List<DomainName> zones, boolean isSplit, boolean mayGoBySoa) {}
 
   private final PlanLayout layout;
 
@@ -96,7 +96,8 @@ final class ZonePaths {
         Map<String, TopEntry> before = known.getOrDefault(top, Map.of());
         Map<String, TopEntry> now = new HashMap<>();
         for (String name : directories.names(top)) {
-          now.put(name, before.containsKey(name) ? before.get(name) : topEntry(top, name));
+          TopEntry last = before.get(name);
+          now.put(name, last == null || last.mayGoBySoa() ? topEntry(top, name) : last);
         }
         known.put(top, now);
         topEntries.addAll(now.values());
@@ -108,10 +109,11 @@ final class ZonePaths {
   private TopEntry topEntry(Path directory, String name) {
     try {
       Path path = directory.resolve(name);
-      return new TopEntry(path, layout.zonesOf(path), layout.isNamedAsSplitZone(path));
+      return new TopEntry(
+          path, layout.zonesOf(path), layout.isNamedAsSplitZone(path), layout.mayGoBySoa(path));
     } catch (InvalidRecordException | InvalidPathException _) {
       // The entry belongs to no zone. The listing of the plan files reports its name.
-      return new TopEntry(directory, List.of(), false);
+      return new TopEntry(directory, List.of(), false, false);
     }
   }
 }

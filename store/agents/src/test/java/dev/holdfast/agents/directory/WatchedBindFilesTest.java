@@ -57,7 +57,29 @@ class WatchedBindFilesTest extends DirectoryFixture {
     pollUntil("www.eu.example.", 2);
   }
 
+  @Test
+  void aReverseFileFollowsItsSoaAndKeepsItsZoneWhileItIsDamaged() throws Exception {
+    String first = "2.0.192.in-addr.arpa.";
+    String second = "3.0.192.in-addr.arpa.";
+    write("db.192.0.2", ZONE.formatted(1));
+    start(
+        PlanSource.of(directory).with(PlanSource.Naming.SOA), Duration.ZERO, FileEvents.ofSystem());
+    assertThat(poll().zones()).isEmpty();
+
+    rename("db.192.0.2", "$ORIGIN " + first + "\n" + ZONE.formatted(1));
+    assertThat(pollUntil("www." + first, 1).zones()).containsOnlyKeys(DomainName.of(first));
+
+    rename("db.192.0.2", ZONE.formatted(2));
+    DirectoryContents read = pollUntil(it -> zone(it, first).problem().isPresent());
+    assertThat(zone(read, first).problem().orElseThrow()).contains("no longer has the SOA");
+    assertThat(addresses(read, "www." + first)).containsExactly(1);
+
+    rename("db.192.0.2", "$ORIGIN " + second + "\n" + ZONE.formatted(3));
+    pollUntil("www." + second, 3);
+    pollUntil(it -> it.zones().values().stream().allMatch(zone -> zone.problem().isEmpty()));
+  }
+
   private void startWithFlag(Duration settle) {
-    start(PlanSource.of(directory).withBindNames(), settle, FileEvents.ofSystem());
+    start(PlanSource.of(directory).with(PlanSource.Naming.BIND), settle, FileEvents.ofSystem());
   }
 }

@@ -37,7 +37,7 @@ public final class ImportOptions {
   @Option(
       names = "--strict",
       description =
-          "Refuse a zone if the reader of its file has warnings, other than dropped-backslash. --fail-on-warnings refuses more. Default: print the warnings and import the zone.")
+          "Refuse a zone if the reader of its file has warnings, other than dropped-backslash and outdated-file. --fail-on-warnings refuses more. Default: print the warnings and import the zone.")
   private boolean strict;
 
   @Mixin private FailOnWarnings warnings = new FailOnWarnings();

@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.dns.namedconf.NamedConf;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Imports zone files, or copies zones from another DNS server by AXFR.",
+      "Imports zone files or BIND's named.conf, or copies zones from another server by AXFR.",
+      "With a named.conf, the command imports each primary zone from the file that BIND uses, and"
+          + " lists the zones and options that it leaves out.",
       "Each zone is imported completely or not at all. If a zone is refused, the others"
           + " are still imported, and the exit code is 1.",
       "If the zone already exists, the file replaces its SOA record and the records of the names"
@@ -32,6 +35,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  holdfast zone import eu.example.zone",
       "  holdfast zone import db.eu --origin eu.example. --reason 'moving in'",
+      "  holdfast zone import /etc/bind/named.conf --view external --dry-run",
       "  holdfast zone import /etc/bind/zones/",
       "  holdfast zone import eu.example.zone --replace --dry-run",
       "  holdfast zone import eu.example. --from 192.0.2.53 --tsig transfer.key"
@@ -42,7 +46,7 @@ public final class ImportZone extends ClusterCommand {
       arity = "1..*",
       paramLabel = "FILE|DIR|ZONE",
       description =
-          "Zone files, or directories of zone files. With --from, the names of zones instead.")
+          "Zone files, directories of zone files, or one named.conf. With --from, the names of zones instead.")
   private List<Path> paths;
 
   @Option(
@@ -55,6 +59,7 @@ public final class ImportZone extends ClusterCommand {
       })
   private Optional<String> origin = Optional.empty();
 
+  @Mixin private NamedConfOptions bind = new NamedConfOptions();
   @Mixin private PrimaryOptions server = new PrimaryOptions();
   @Mixin private ImportOptions options = new ImportOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -68,6 +73,14 @@ public final class ImportZone extends ClusterCommand {
     if (primary.isPresent() && origin.isPresent()) {
       throw CommandException.usage("--origin applies to files. Remove it, or remove --from.");
     }
+    if (primary.isEmpty() && paths.size() == 1 && NamedConf.is(paths.getFirst())) {
+      if (origin.isPresent() || !change.header().getRequestId().isEmpty()) {
+        throw CommandException.usage(
+            "--origin and --request-id apply to one zone file, and not to a named.conf.");
+      }
+      return imports.run(bind.zones(paths.getFirst(), console));
+    }
+    bind.refuseIfGiven();
     return primary.isPresent()
         ? imports.run(
             primary.get(), paths.stream().map(Path::toString).map(DomainName::of).toList())

@@ -1,5 +1,7 @@
 package dev.holdfast.cli.importing;
 
+import dev.holdfast.dns.namedconf.NamedConf;
+import dev.holdfast.dns.zonefile.BindJournal;
 import dev.holdfast.dns.zonefile.ZoneFileName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,9 +19,6 @@ import java.util.stream.Stream;
 ///
 /// @param leftOut what else lies in the directories, each with the reason
 record ZoneFiles(List<Path> files, List<String> leftOut) {
-
-  private static final Pattern COPY =
-      Pattern.compile("\\..*|#.*|.*(~|\\.(bak|old|orig|save|signed|jnl|jbk|swp|tmp|new))");
 
   private static final Pattern SOA = Pattern.compile("(?i)\\sSOA\\s");
 
@@ -49,10 +48,14 @@ record ZoneFiles(List<Path> files, List<String> leftOut) {
     for (Path entry : entries) {
       if (Files.isDirectory(entry)) {
         leftOut.add(entry + " (a directory)");
-      } else if (COPY.matcher(entry.getFileName().toString()).matches()) {
+      } else if (BindJournal.isNamedAsOne(entry)) {
+        leftOut.add(entry + " (a journal of BIND)");
+      } else if (ZoneFileName.mayBeLeftover(entry)) {
         leftOut.add(entry + " (named as a copy, not as a zone file)");
       } else if (ZoneFileName.isUsual(entry) || hasSoa(entry)) {
         files.add(entry);
+      } else if (NamedConf.is(entry)) {
+        leftOut.add(entry + " (a configuration of BIND)");
       } else {
         leftOut.add(entry + " (no SOA record in it)");
       }

@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.dns.namedconf.PrimaryZone;
 import dev.holdfast.dns.zonefile.FileSignatures;
 import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.DomainName;
@@ -43,7 +44,7 @@ public record ZoneImports(
       throw CommandException.usage(
           "--origin and --request-id apply to one zone. Name a single file.");
     }
-    ZoneReading reading = read(files.files(), origin);
+    ZoneReading reading = read(files.files(), (into, file) -> into.read(file, origin));
     return single ? one(reading) : many(reading, files, allReadable);
   }
 
@@ -60,12 +61,22 @@ public record ZoneImports(
         : many(reading, new ZoneFiles(List.of(), List.of()), false);
   }
 
-  private ZoneReading read(List<Path> files, Optional<DomainName> origin) throws IOException {
+  /// Imports the zones of a configuration of BIND.
+  ExitCode run(List<PrimaryZone> zones) throws IOException, InterruptedException {
+    options.unchangedSince();
+    return many(read(zones, ZoneReading::read), new ZoneFiles(List.of(), List.of()), false);
+  }
+
+  private interface Reader<T> {
+    void read(ZoneReading into, T file) throws IOException;
+  }
+
+  private <T> ZoneReading read(List<T> files, Reader<T> reader) throws IOException {
     Progress progress = new Progress(console.err());
     ZoneReading reading = new ZoneReading();
     for (int i = 0; i < files.size(); i++) {
       progress.show("%d of %s read".formatted(i, Texts.counted(files.size(), "file")));
-      reading.read(files.get(i), origin);
+      reader.read(reading, files.get(i));
     }
     progress.clear();
     return reading;

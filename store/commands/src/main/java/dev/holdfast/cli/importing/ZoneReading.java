@@ -2,6 +2,9 @@ package dev.holdfast.cli.importing;
 
 import dev.holdfast.agents.primary.PrimaryException;
 import dev.holdfast.agents.primary.PrimaryServer;
+import dev.holdfast.dns.namedconf.InvalidNamedConfException;
+import dev.holdfast.dns.namedconf.NamedConf;
+import dev.holdfast.dns.namedconf.PrimaryZone;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileName;
@@ -28,9 +31,23 @@ final class ZoneReading {
 
   /// Reads `file`, whose names end in `origin` or else in what the file's own name suggests.
   void read(Path file, Optional<DomainName> origin) throws IOException {
+    // The errors of a zone file quote its lines, which here could have the secret of a key.
+    if (NamedConf.is(file)) {
+      problems.add(file + " is a configuration of BIND; import it by itself");
+      return;
+    }
     try {
       add(new FoundZone(file.toString(), zone(file, origin)));
     } catch (InvalidZoneFileException invalid) {
+      problems.add(invalid.getMessage());
+    }
+  }
+
+  /// Reads a zone of a configuration of BIND.
+  void read(PrimaryZone zone) {
+    try {
+      add(new FoundZone(zone.file().toString(), zone.read()));
+    } catch (InvalidZoneFileException | InvalidNamedConfException invalid) {
       problems.add(invalid.getMessage());
     }
   }

@@ -3,6 +3,7 @@
 /// `ZoneImports` takes the zones through these steps:
 ///
 /// 1. `ZoneFiles` finds the files, and `ZoneReading` parses them with [dev.holdfast.dns.zonefile].
+///    For a `named.conf`, `NamedConfOptions` selects the files instead.
 /// 2. `ZoneQueue` starts several imports at a time, each zone after its parent.
 /// 3. `ZoneUpdate` computes the `Difference` to the live zone. If there is one, `ZoneImport` sends
 ///    the zone.

@@ -72,6 +72,12 @@ public final class PlanFileOptions {
   private boolean readsBindNames;
 
   @Option(
+      names = "--zone-from-soa",
+      description =
+          "Like --bind-names, and also read the reverse files that are not named after their zone, such as db.192.0.2 or 192.0.2.zone. The owner of their SOA is the zone, so they need $ORIGIN or an absolute owner.")
+  private boolean readsSoaZones;
+
+  @Option(
       names = "--auto-ptr",
       paramLabel = "ZONE",
       split = ",",
@@ -135,7 +141,14 @@ public final class PlanFileOptions {
         skipsInvalid,
         keepsNameServers,
         filesNumber == null ? OptionalLong.empty() : OptionalLong.of(filesNumber),
-        readsBindNames,
+        naming(),
         Set.copyOf(autoPtrZones));
+  }
+
+  private PlanSource.Naming naming() {
+    if (readsSoaZones) {
+      return PlanSource.Naming.SOA;
+    }
+    return readsBindNames ? PlanSource.Naming.BIND : PlanSource.Naming.EXTENSIONS;
   }
 }

@@ -275,8 +275,13 @@ public final class SecondaryNotifier implements AutoCloseable {
     sendNotify(entry, now)
         .whenComplete((_, failure) ->
             result.complete(
-                new Notified(
-                    address, serial, failure == null ? "" : SecondaryClient.reason(failure))));
+                new Notified(address, serial, failure == null ? "" : problem(failure))));
+  }
+
+  private static String problem(Throwable failure) {
+    return SecondaryClient.isSilence(failure)
+        ? "no response; check that the secondary runs, and that the leader can reach it"
+        : SecondaryClient.reason(failure);
   }
 
   private void follow(ZoneChange change, long now) {

@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/// The files that `$INCLUDE` may read: those in and below the directory of the first file, after
-/// symbolic links and `..` are resolved.
+/// The files that `$INCLUDE` may read. Without a server's configuration, these are the files in and
+/// below the directory of the first file, after symbolic links and `..` are resolved.
 sealed interface Includes {
 
   /// How deep files may include each other.
@@ -67,17 +68,8 @@ sealed interface Includes {
       requireWithin(directory, path, asNamed);
       Path real = realPath(path, asNamed);
       requireWithin(directory, real, asNamed);
-      if (!Files.isRegularFile(real)) {
-        throw new InvalidRecordException("$INCLUDE of %s, which is not a file".formatted(asNamed));
-      }
-      if (open.contains(real) || open.size() > MAX_DEPTH) {
-        throw new InvalidRecordException(
-            "$INCLUDE of %s forms a cycle or is nested more than %d files deep"
-                .formatted(asNamed, MAX_DEPTH));
-      }
-      List<Path> deeper = new ArrayList<>(open);
-      deeper.add(real);
-      return new Included(asNamed, real, new Within(directory, asNamed, List.copyOf(deeper)));
+      return new Included(
+          asNamed, real, new Within(directory, asNamed, opened(open, real, asNamed)));
     }
 
     private Path named(String name) {
@@ -96,16 +88,44 @@ sealed interface Includes {
             "$INCLUDE of %s leads out of the zone file's directory".formatted(asNamed));
       }
     }
+  }
 
-    private static Path realPath(Path path, Path asNamed) {
-      try {
-        return path.toRealPath();
-      } catch (NoSuchFileException missing) {
-        throw new InvalidRecordException("$INCLUDE of %s: no such file".formatted(asNamed));
-      } catch (IOException problem) {
-        throw new InvalidRecordException(
-            "$INCLUDE of %s: %s".formatted(asNamed, problem.getMessage()));
-      }
+  /// The files are where the configuration of a server puts them, in any directory.
+  ///
+  /// @param open the real paths of the files that are being read, outermost first
+  record Configured(Function<String, Path> files, List<Path> open) implements Includes {
+
+    @Override
+    public Included resolve(String name) {
+      Path asNamed = files.apply(name);
+      Path real = realPath(asNamed, asNamed);
+      return new Included(asNamed, real, new Configured(files, opened(open, real, asNamed)));
+    }
+  }
+
+  /// The files that are open once `real` is included.
+  private static List<Path> opened(List<Path> open, Path real, Path asNamed) {
+    if (!Files.isRegularFile(real)) {
+      throw new InvalidRecordException("$INCLUDE of %s, which is not a file".formatted(asNamed));
+    }
+    if (open.contains(real) || open.size() > MAX_DEPTH) {
+      throw new InvalidRecordException(
+          "$INCLUDE of %s forms a cycle or is nested more than %d files deep"
+              .formatted(asNamed, MAX_DEPTH));
+    }
+    List<Path> deeper = new ArrayList<>(open);
+    deeper.add(real);
+    return List.copyOf(deeper);
+  }
+
+  private static Path realPath(Path path, Path asNamed) {
+    try {
+      return path.toRealPath();
+    } catch (NoSuchFileException missing) {
+      throw new InvalidRecordException("$INCLUDE of %s: no such file".formatted(asNamed));
+    } catch (IOException problem) {
+      throw new InvalidRecordException(
+          "$INCLUDE of %s: %s".formatted(asNamed, problem.getMessage()));
     }
   }
 }

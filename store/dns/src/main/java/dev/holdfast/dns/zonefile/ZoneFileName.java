@@ -23,7 +23,21 @@ public final class ZoneFileName {
   private static final Pattern WITH_PREFIX =
       Pattern.compile("db\\.(?<zone>.+)", Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern NUMBERS = Pattern.compile("[0-9.]+");
+  /// The numbers of a network, perhaps with a word that marks the file as a reverse one.
+  private static final Pattern NETWORK =
+      Pattern.compile(
+          "(?i)(?:(?:rev|reverse|ptr|db)[._-])?"
+              + "(?:\\d[\\d._/-]*|(?:[\\da-f]\\.){3,}\\d|[\\da-f]+:[\\da-f:/_]*)"
+              + "(?:[._-](?:rev|reverse|ptr|in-addr))?\\.?|reverse");
+
+  /// The files that editors, merges, package managers and BIND leave behind, and hidden drafts.
+  private static final Pattern LEFTOVER =
+      Pattern.compile(
+          "[.#].*|.*(~|\\.((bak|old|orig)([._-]?\\d[\\d._-]*)?|rej|jnl|jbk|signed"
+              + "|(dpkg|ucf)-(old|new|dist|bak|tmp)|rpm(save|new|orig)|pac(save|new)))");
+
+  /// Endings of leftovers that are or could be top-level domains too.
+  private static final Pattern TEMPORARY = Pattern.compile(".*\\.(save|swp|tmp|new)");
 
   private ZoneFileName() {}
 
@@ -33,6 +47,24 @@ public final class ZoneFileName {
     Matcher suffix = WITH_SUFFIX.matcher(name);
     return WITH_PREFIX.matcher(name).matches()
         || (suffix.matches() && suffix.group("suffix").matches("(?i)zone|db|dns"));
+  }
+
+  /// Whether the file is a copy or a by-product of another one, which no directory's reader takes.
+  public static boolean isLeftover(Path file) {
+    return LEFTOVER.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
+  /// Like [#isLeftover], but also true for names such as `shop.new`, which may be those of zones.
+  public static boolean mayBeLeftover(Path file) {
+    return isLeftover(file) || TEMPORARY.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
+  /// Whether a name stands for a network, and so is never taken for a zone. Some people call the
+  /// file of `2.0.192.in-addr.arpa` `db.192.0.2`, and others `db.2.0.192`.
+  ///
+  /// @param stem a file's name without `db.`, `.zone` or the like
+  public static boolean isNetwork(String stem) {
+    return NETWORK.matcher(stem.replaceAll("(?i)%2f", "/")).matches();
   }
 
   public static Optional<DomainName> zone(Path file) {
@@ -47,7 +79,11 @@ public final class ZoneFileName {
       return zone(suffix.group("zone"), suffix.group("suffix").equalsIgnoreCase("zone"));
     }
     Matcher prefix = WITH_PREFIX.matcher(name);
-    return zone(prefix.matches() ? prefix.group("zone") : name, false);
+    String stem = prefix.matches() ? prefix.group("zone") : name;
+    // The ending of a leftover is no label, but corp.old may be a private zone.
+    return LEFTOVER.matcher(stem).matches() && !stem.matches("[^.]+\\.old")
+        ? Optional.empty()
+        : zone(stem, false);
   }
 
   private static String withoutTxt(String name) {
@@ -61,8 +97,7 @@ public final class ZoneFileName {
     if (single && name.equalsIgnoreCase("root")) {
       return Optional.of(DomainName.ROOT);
     }
-    // Some call the file of 2.0.192.in-addr.arpa db.192.0.2, others db.2.0.192.
-    if (NUMBERS.matcher(name).matches()) {
+    if (isNetwork(name)) {
       return Optional.empty();
     }
     try {

@@ -7,10 +7,12 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Reads zone files. A file is always read to its end, so that all its problems are reported
 /// together; it is used whole or not at all.
@@ -47,6 +49,19 @@ public final class ZoneFileReader {
   /// @throws IOException if it cannot be read
   public static ZoneFile readWithFallback(Path file, DomainName fallback) throws IOException {
     return read(file, new Origin.Assumed(new Origin.Known(fallback)), Optional.empty(), _ -> {});
+  }
+
+  /// Like [#read(Path, DomainName)], but as a server with a configuration does.
+  ///
+  /// @param included finds the file that `$INCLUDE` names, or throws [InvalidRecordException]
+  /// @param journal where the server keeps the zone's dynamic updates
+  /// @throws InvalidZoneFileException if a line of it is bad
+  /// @throws IOException if it cannot be read
+  public static ZoneFile readConfigured(
+      Path file, DomainName zone, Function<String, Path> included, Path journal)
+      throws IOException {
+    Includes includes = new Includes.Configured(included, List.of(file.toRealPath()));
+    return read(file, new Origin.Known(zone), Optional.empty(), includes, journal);
   }
 
   /// Like [#read(Path, DomainName)], but for a plan of `zone`. The file needs no SOA.
@@ -97,8 +112,16 @@ public final class ZoneFileReader {
       Path file, Origin origin, Optional<Planned> planned, Consumer<Path> included)
       throws IOException {
     Includes includes = new Includes.Reported(Includes.beside(file), included);
+    return read(file, origin, planned, includes, BindJournal.of(file));
+  }
+
+  private static ZoneFile read(
+      Path file, Origin origin, Optional<Planned> planned, Includes includes, Path journal)
+      throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return read(in, file.toString(), origin, planned, includes, Long.MAX_VALUE);
+      ZoneFile zone = read(in, file.toString(), origin, planned, includes, Long.MAX_VALUE);
+      boolean hasSerial = planned.map(it -> it.hasSoa().get()).orElse(true);
+      return hasSerial ? BindJournal.remarked(zone, file, journal) : zone;
     }
   }
 

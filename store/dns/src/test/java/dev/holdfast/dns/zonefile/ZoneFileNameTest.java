@@ -24,6 +24,10 @@ class ZoneFileNameTest {
     "db.example.zone, db.example.",
     "local.zone, local.",
     "root.zone, .",
+    "db.163.net, 163.net.",
+    "2001.de.zone, 2001.de.",
+    "corp.old, corp.old.",
+    "shop.new, shop.new.",
     "eu.example.zone.txt, eu.example.",
     "eu.example.db.TXT, eu.example.",
     "example.zone.txt, example.zone.",
@@ -34,7 +38,26 @@ class ZoneFileNameTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"export.txt", "zones", "db.192.0.2", "192.0.2.db", "a..b.zone"})
+  @ValueSource(
+      strings = {
+        "export.txt",
+        "zones",
+        "db.192.0.2",
+        "192.0.2.db",
+        "a..b.zone",
+        "192.0.2.zone",
+        "192-0-2.zone",
+        "192.0.2.rev",
+        "rev.192.0.2",
+        "db.192.0.2.0_24",
+        "db.2001:db8",
+        "8.b.d.0.1.0.0.2.zone",
+        "reverse.zone",
+        "db.eu.example.dpkg-old",
+        "eu.example.rpmsave",
+        "db.eu.example.bak",
+        "eu.example.old.1"
+      })
   void suggestsNothingForAmbiguousNames(String file) {
     assertThat(ZoneFileName.zone(Path.of(file))).isEmpty();
   }

@@ -1,11 +1,11 @@
 package dev.holdfast.agents.planfile.check;
 
-import dev.holdfast.agents.planfile.layout.PlanFileName;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.dns.textfile.FileEncoding;
 import dev.holdfast.dns.zonefile.ZoneFileHead;
+import dev.holdfast.dns.zonefile.ZoneFileName;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +91,7 @@ final class UnreadFiles {
         // The reading takes a directory of included files for a split zone with a wrong name.
         remarked.remove(entry.toString());
       }
-      if (PlanFileName.isCopy(entry)
+      if (ZoneFileName.isLeftover(entry)
           || read.contains(real)
           || remarked.contains(entry.toString())) {
         continue;

@@ -2,6 +2,7 @@ package dev.holdfast.agents.planfile.layout;
 
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.dns.zonefile.ZoneFileHead;
+import dev.holdfast.dns.zonefile.ZoneFileName;
 import dev.holdfast.record.DomainName;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -22,6 +23,9 @@ import java.util.regex.Pattern;
 /// Most zone files begin with `@ SOA`, and leave the zone's name to the server's configuration.
 /// That confirms only a [plausible][#isPlausible] name, or else Debian's `db.local` and `db.127`
 /// would be zones.
+///
+/// The name of a reverse file, such as `db.192.0.2`, `192.0.2.zone` or `lan.rev`, is often not that
+/// of its zone. Then [the owner of its SOA][#zoneOfSoa] decides, if the user asks for that.
 public final class BindFile {
 
   private static final String DOCUMENTS = "readme|changelog|contributing|license";
@@ -41,6 +45,11 @@ public final class BindFile {
   /// Common extensions that are also the domains of countries.
   private static final Pattern SOURCE_CODE = Pattern.compile("(?i).*\\.(md|mk|py|sh|tf)");
 
+  /// Files with these extensions are parts of zone files, or are made into zone files.
+  private static final Pattern DRAFT =
+      Pattern.compile(
+          "(?i).*\\.(dist|example|inc|include|j2|jinja|m4|sample|soa|template|tmpl|tpl)");
+
   private final Path file;
   private final PlanFileName name;
   private final ZoneFileHead head;
@@ -51,20 +60,46 @@ public final class BindFile {
     this.head = ZoneFileHead.of(file);
   }
 
-  /// Returns a remark if this file is ignored, and would be read with `--bind-names`.
+  /// Returns a remark if this file is ignored, and would be read with an option.
   public static Optional<PlanProblem> remarkIfUnread(Path file) {
     return PlanFileName.of(file)
         .filter(PlanFileName::isOfBind)
         .map(name -> new BindFile(file, name))
-        .filter(BindFile::isConfirmed)
+        .filter(it -> it.isConfirmed() || it.zoneOfSoa().isPresent())
         .map(it ->
             it.because(
-                "the file is not read, so its records are neither checked nor published; add --bind-names to read zone files that are named ZONE, db.ZONE or ZONE.db"));
+                "the file is not read, so its records are neither checked nor published; "
+                    + it.zoneOfSoa()
+                        .map(BindFile::adviceToRead)
+                        .orElse(
+                            "add --bind-names to read zone files that are named ZONE, db.ZONE or ZONE.db")));
+  }
+
+  private static String adviceToRead(DomainName zone) {
+    return "add --zone-from-soa to read it into zone %s, or name it after that zone"
+        .formatted(zone);
+  }
+
+  /// The owner of the SOA, if the file is named after a network, or is a reverse file under another
+  /// name than that of a reverse zone. Any other difference is more likely a typo or a stale copy.
+  Optional<DomainName> zoneOfSoa() {
+    if (head.kind() != ZoneFileHead.Kind.SOA
+        || ZoneFileName.mayBeLeftover(file)
+        || DRAFT.matcher(file.toString()).matches()
+        || (isVariant() && isPlausible(name))) {
+      return Optional.empty();
+    }
+    return head.zone()
+        .filter(stated -> !stated.equals(name.zone()))
+        .filter(stated ->
+            name.isNetwork()
+                || (ReverseTree.contains(stated) && !ReverseTree.contains(name.zone())));
   }
 
   /// Whether the name alone suggests a zone.
   static boolean isPlausible(PlanFileName name) {
     return name.zone().labelCount() > 1
+        && !name.isNetwork()
         && !NO_ZONE.matcher(name.stem().toLowerCase(Locale.ROOT)).matches();
   }
 
@@ -82,8 +117,20 @@ public final class BindFile {
   }
 
   /// Returns empty if the file is, or may once have been, the file of its zone.
-  Optional<SkippedFile> skipped() {
+  ///
+  /// @param readsSoaZones whether the owner of the SOA may decide
+  Optional<SkippedFile> skipped(boolean readsSoaZones) {
     if (isConfirmed()) {
+      return Optional.empty();
+    }
+    boolean isDamaged = head.kind() == ZoneFileHead.Kind.BROKEN;
+    if (name.isNetwork() && isDamaged && readsSoaZones) {
+      return Optional.empty();
+    }
+    // A file with the extension .zone is meant to be read, so what it states wrongly is an error.
+    if (name.form() == PlanFileName.Form.ZONE
+        && head.kind() != ZoneFileHead.Kind.RECORDS
+        && (head.kind() != ZoneFileHead.Kind.SOA || head.zone().isPresent())) {
       return Optional.empty();
     }
     boolean isPlausible = isPlausible(name);
@@ -117,6 +164,16 @@ public final class BindFile {
 
   private String lack() {
     DomainName zone = name.zone();
+    Optional<DomainName> ofSoa = zoneOfSoa();
+    if (ofSoa.isPresent()) {
+      return "its name is not that of its zone; " + adviceToRead(ofSoa.get());
+    }
+    if (name.isNetwork() && head.kind() == ZoneFileHead.Kind.SOA && head.zone().isEmpty()) {
+      return "neither its name nor its SOA shows its zone; name it ZONE.zone, or put the zone into its first line, as in '$ORIGIN 2.0.192.in-addr.arpa.', and add --zone-from-soa";
+    }
+    if (name.isNetwork() && head.kind() == ZoneFileHead.Kind.RECORDS) {
+      return "it has no SOA, and its name is not that of a zone; name it ZONE.zone, as in 2.0.192.in-addr.arpa.zone";
+    }
     return switch (head.kind()) {
       case SOA ->
           head.zone()

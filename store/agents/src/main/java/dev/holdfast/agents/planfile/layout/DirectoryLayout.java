@@ -11,18 +11,22 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /// The layout without a configuration: the [PlanFileName] of a file, or the name of a [SplitZone],
-/// gives its zone, and all files have the same options.
+/// gives its zone, and all files have the same options. With `--zone-from-soa`, the SOA of a
+/// reverse file takes precedence over its name.
 final class DirectoryLayout extends PlanLayout {
 
   private final Path top;
   private final YamlOptions options;
   private final boolean readsBindNames;
+  private final boolean readsSoaZones;
+  private final SoaZones soaZones = new SoaZones();
   private final Set<DomainName> autoPtrZones;
 
   DirectoryLayout(PlanSource source) {
     this.top = source.path();
     this.options = source.options();
-    this.readsBindNames = source.readsBindNames();
+    this.readsBindNames = source.naming() != PlanSource.Naming.EXTENSIONS;
+    this.readsSoaZones = source.naming() == PlanSource.Naming.SOA;
     this.autoPtrZones = source.autoPtrZones();
   }
 
@@ -35,7 +39,22 @@ final class DirectoryLayout extends PlanLayout {
   public List<DomainName> zonesOf(Path entry) {
     return SplitZone.isNamedAsOne(entry)
         ? List.of(PlanFileName.zone(entry.getFileName().toString()))
-        : name(entry).map(PlanFileName::zone).stream().toList();
+        : zoneOfSoa(entry).or(() -> name(entry).map(PlanFileName::zone)).stream().toList();
+  }
+
+  /// A network's file that the user has named needs no `--zone-from-soa`.
+  @Override
+  public boolean mayGoBySoa(Path entry) {
+    return (readsSoaZones || entry.equals(top))
+        && name(entry)
+            .filter(name -> name.form() != PlanFileName.Form.YAML)
+            .filter(name -> readsSoaZones || name.isNetwork())
+            .isPresent();
+  }
+
+  @Override
+  public Optional<DomainName> zoneOfSoa(Path entry) {
+    return mayGoBySoa(entry) ? soaZones.of(entry, name(entry).orElseThrow()) : Optional.empty();
   }
 
   /// A file that the user has named needs no `--bind-names`.
@@ -45,7 +64,9 @@ final class DirectoryLayout extends PlanLayout {
             !name.isOfBind()
                 || readsBindNames
                 || (entry.equals(top)
-                    && (name.form() == PlanFileName.Form.DB || BindFile.isPlausible(name))));
+                    && (name.form() == PlanFileName.Form.DB
+                        || name.isNetwork()
+                        || BindFile.isPlausible(name))));
   }
 
   @Override
@@ -77,20 +98,31 @@ final class DirectoryLayout extends PlanLayout {
   }
 
   private Optional<SkippedFile> skipped(Path file) {
-    if (file.equals(top) || isInSplitZone(file)) {
+    if (isInSplitZone(file) || zoneOfSoa(file).isPresent()) {
       return Optional.empty();
     }
+    Optional<SkippedFile> quietly = Optional.of(new SkippedFile(file, Optional.empty()));
     return name(file)
+        .filter(name -> !file.equals(top) || (name.isNetwork() && !name.isOfBind()))
         .flatMap(name ->
             switch (name.form()) {
               case YAML ->
-                  Optional.of(new SkippedFile(file, Optional.empty()))
-                      .filter(_ -> ForeignYaml.is(file, name));
+                  quietly
+                      .filter(_ -> ForeignYaml.is(file, name))
+                      .or(() -> name.isNetwork() ? networkYaml(file) : Optional.empty());
               case ZONE ->
-                  Optional.of(new SkippedFile(file, Optional.empty()))
-                      .filter(_ -> BindFile.isDocument(file, name));
-              case DB, BARE -> new BindFile(file, name).skipped();
+                  name.isNetwork()
+                      ? new BindFile(file, name).skipped(readsSoaZones)
+                      : quietly.filter(_ -> BindFile.isDocument(file, name));
+              case DB, BARE -> new BindFile(file, name).skipped(readsSoaZones);
             });
+  }
+
+  private static Optional<SkippedFile> networkYaml(Path file) {
+    String reason =
+        "the file is not read, because its name is not that of a zone; name it ZONE.yaml, as in 2.0.192.in-addr.arpa.yaml";
+    return Optional.of(
+        new SkippedFile(file, Optional.of(new PlanProblem(file.toString(), 0, "", reason))));
   }
 
   private static boolean isInSplitZone(Path file) {
@@ -125,18 +157,27 @@ final class DirectoryLayout extends PlanLayout {
   @Override
   public Rules rules(DomainName zone, SortedSet<Path> files) {
     List<PlanProblem> problems = new ArrayList<>(0);
-    // Without the flag, the only file with such a name is one that the user has named.
-    if (readsBindNames || files.size() == 1) {
-      for (Path file : files) {
-        if (!isInSplitZone(file)) {
-          name(file)
-              .filter(PlanFileName::isOfBind)
-              .flatMap(name -> new BindFile(file, name).problem())
-              .ifPresent(problems::add);
-        }
+    for (Path file : files) {
+      if (!isInSplitZone(file) && !zoneOfSoa(file).equals(Optional.of(zone))) {
+        name(file).flatMap(name -> problem(file, name, zone)).ifPresent(problems::add);
       }
     }
     return new SameOptions(options, problems);
+  }
+
+  /// Why a file that no SOA assigns to `zone` cannot be read as that zone's.
+  private static Optional<PlanProblem> problem(Path file, PlanFileName name, DomainName zone) {
+    if (name.form() == PlanFileName.Form.YAML) {
+      return Optional.empty();
+    }
+    if (!name.zone().equals(zone)) {
+      String reason =
+          "it no longer has the SOA of zone %s; restore its $ORIGIN and SOA".formatted(zone);
+      return Optional.of(new PlanProblem(file.toString(), 0, "", reason));
+    }
+    return name.isOfBind() || name.isNetwork()
+        ? new BindFile(file, name).problem()
+        : Optional.empty();
   }
 
   private record SameOptions(YamlOptions all, List<PlanProblem> problems) implements Rules {

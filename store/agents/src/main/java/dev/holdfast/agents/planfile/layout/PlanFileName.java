@@ -1,6 +1,7 @@
 package dev.holdfast.agents.planfile.layout;
 
 import dev.holdfast.agents.planfile.yaml.Idn;
+import dev.holdfast.dns.zonefile.ZoneFileName;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.nio.file.Path;
@@ -36,10 +37,6 @@ public record PlanFileName(String stem, Form form) {
 
   private static final Pattern HOST_NAME = Pattern.compile("_?[\\p{L}\\p{N}][\\p{L}\\p{N}%._-]*");
 
-  /// Hidden drafts, and the files that editors, merges and BIND leave behind.
-  private static final Pattern COPY =
-      Pattern.compile("[.#].*|.*(~|\\.(bak|old|orig|rej|jnl|jbk|signed))");
-
   /// Returns empty if the file's name has another form.
   static Optional<PlanFileName> of(Path file) {
     String name = String.valueOf(file.getFileName());
@@ -48,7 +45,7 @@ public record PlanFileName(String stem, Form form) {
       Form form = extended.group(2).equalsIgnoreCase("zone") ? Form.ZONE : Form.YAML;
       return Optional.of(new PlanFileName(extended.group(1), form));
     }
-    if (isCopy(file) || name.endsWith(".") || !HOST_NAME.matcher(name).matches()) {
+    if (ZoneFileName.isLeftover(file) || name.endsWith(".")) {
       return Optional.empty();
     }
     Matcher db = WITH_DB.matcher(name);
@@ -56,6 +53,9 @@ public record PlanFileName(String stem, Form form) {
         db.matches()
             ? new PlanFileName(db.group(db.group(1) == null ? 2 : 1), Form.DB)
             : new PlanFileName(name, Form.BARE);
+    if (!HOST_NAME.matcher(name).matches() && !bind.isNetwork()) {
+      return Optional.empty();
+    }
     try {
       var _ = bind.zone();
       return Optional.of(bind);
@@ -69,8 +69,9 @@ public record PlanFileName(String stem, Form form) {
     return of(file).filter(name -> name.form != Form.YAML).isPresent();
   }
 
-  public static boolean isCopy(Path file) {
-    return COPY.matcher(String.valueOf(file.getFileName())).matches();
+  /// Whether the name stands for a network, as `192.0.2` does, and so for no zone.
+  boolean isNetwork() {
+    return ZoneFileName.isNetwork(stem);
   }
 
   boolean isOfBind() {

@@ -14,7 +14,7 @@ import java.util.SortedSet;
 
 /// Decides which files belong to which zones, and how they are read. A *zone path* is a plan file
 /// or the directory of a split zone. A layout finds zone paths by their names, without access to
-/// the disk.
+/// the disk, except for those that [#mayGoBySoa].
 public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
 
   /// The layout of a plan file, or of a directory that has no configuration.
@@ -47,6 +47,16 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
   /// @throws InvalidRecordException if the name has the form of a zone path, but is not that of a
   ///   zone
   public abstract List<DomainName> zonesOf(Path entry);
+
+  /// Whether the SOA of this entry can decide its zone, so that an edit may change [#zonesOf].
+  public boolean mayGoBySoa(Path entry) {
+    return false;
+  }
+
+  /// The zone to which the SOA of this entry assigns it in spite of its name.
+  public Optional<DomainName> zoneOfSoa(Path entry) {
+    return Optional.empty();
+  }
 
   public abstract boolean isNamedAsPlanFile(Path entry);
 

@@ -17,7 +17,6 @@ import java.util.Set;
 /// @param keepsNameServers whether the NS records of an apex are left out, so that the live ones
 ///   stay
 /// @param number gives the files their order, in place of a [NumberFile] or a commit
-/// @param readsBindNames whether each [BindFile] of a directory is read
 /// @param autoPtrZones the reverse zones of a directory that get derived PTR records
 public record PlanSource(
     Path path,
@@ -26,8 +25,18 @@ public record PlanSource(
     boolean skipsInvalid,
     boolean keepsNameServers,
     OptionalLong number,
-    boolean readsBindNames,
+    Naming naming,
     Set<DomainName> autoPtrZones) {
+
+  /// Which zone files of a directory are read. Each constant adds to the one before it.
+  public enum Naming {
+    /// `ZONE.zone`.
+    EXTENSIONS,
+    /// Each [BindFile] that is named after its zone.
+    BIND,
+    /// The reverse files whose SOA names their zone.
+    SOA
+  }
 
   public PlanSource(
       Path path,
@@ -43,7 +52,7 @@ public record PlanSource(
         skipsInvalid,
         keepsNameServers,
         number,
-        false,
+        Naming.EXTENSIONS,
         Set.of());
   }
 
@@ -64,11 +73,11 @@ public record PlanSource(
         skipsInvalid,
         keepsNameServers,
         number,
-        readsBindNames,
+        naming,
         autoPtrZones);
   }
 
-  public PlanSource withBindNames() {
+  public PlanSource with(Naming other) {
     return new PlanSource(
         path,
         octodnsRoot,
@@ -76,7 +85,7 @@ public record PlanSource(
         skipsInvalid,
         keepsNameServers,
         number,
-        true,
+        other,
         autoPtrZones);
   }
 
@@ -88,7 +97,7 @@ public record PlanSource(
         skipsInvalid,
         keepsNameServers,
         number,
-        readsBindNames,
+        naming,
         zones);
   }
 

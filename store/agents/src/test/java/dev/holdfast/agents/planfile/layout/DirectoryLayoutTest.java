@@ -9,6 +9,8 @@ import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Repositories whose zone files are named as for BIND, and which have other programs' files too.
@@ -24,6 +27,8 @@ class DirectoryLayoutTest {
   private static final String SOA = " IN SOA ns.test. root.test. (\n  1 7200 900 1209600 300 )\n";
   private static final String RECORDS = "@ NS ns.test.\nwww A 192.0.2.1\n";
   private static final String ZONE = "$TTL 60\n@" + SOA + RECORDS;
+  private static final String REVERSE =
+      "$ORIGIN 2.0.192.in-addr.arpa.\n$TTL 60\n@" + SOA + "@ NS ns.test.\n1 PTR www.test.\n";
   private static final String COMPOSE = "services:\n  bind:\n    image: bind9\n    volumes: []\n";
 
   @TempDir Path directory;
@@ -79,7 +84,7 @@ class DirectoryLayoutTest {
     }
     write("db.eu.example", ZONE);
 
-    PlanCheck check = PlanCheck.of(PlanSource.of(directory).withBindNames());
+    PlanCheck check = PlanCheck.of(PlanSource.of(directory).with(PlanSource.Naming.BIND));
 
     assertThat(check.errors()).isEmpty();
     assertThat(check.warnings()).isEmpty();
@@ -103,6 +108,117 @@ class DirectoryLayoutTest {
         .zipSatisfy(
             List.of("ZONE.zone", "ZONE.zone", "is that of zone eu.example.", "no SOA or $ORIGIN"),
             (remark, cause) -> assertThat(remark.reason()).contains("is not read", cause));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "db.192.0.2",
+        "db.2.0.192",
+        "192.0.2",
+        "192.0.2.db",
+        "192.0.2.rev",
+        "rev.192.0.2",
+        "db.192.0.2.0_24",
+        "db.192:0:2",
+        "lan.rev",
+        "db.reverse",
+        "2.0.192.in-addr.arpa.rev"
+      })
+  void theSoaGivesAReverseFileItsZoneOnlyWithTheOption(String name) throws IOException {
+    write(name, REVERSE);
+    write("eu.example.zone", ZONE);
+
+    assertThat(PlanDirectory.read(bySoa()).endpoints())
+        .containsKey(DomainName.of("1.2.0.192.in-addr.arpa."));
+    for (PlanSource before : List.of(PlanSource.of(directory), source())) {
+      PlanCheck check = PlanCheck.of(before);
+      assertThat(check.errors()).isEmpty();
+      assertThat(check.contents().zones()).containsOnly(DomainName.of("eu.example."));
+      assertThat(check.warnings())
+          .singleElement()
+          .asString()
+          .contains("add --zone-from-soa to read it into zone 2.0.192.in-addr.arpa.");
+    }
+  }
+
+  @Test
+  void aNetworkWithTheExtensionZoneStaysAnErrorWithoutTheOptionUnlessTheUserNamesIt()
+      throws IOException {
+    assertError("192.0.2.zone", REVERSE, "add --zone-from-soa");
+
+    Path file = write("192.0.2.zone", REVERSE);
+    DomainName zone = DomainName.of("2.0.192.in-addr.arpa.");
+    assertThat(PlanDirectory.read(bySoa()).zones()).containsOnly(zone);
+    assertThat(PlanDirectory.read(file).zones()).containsOnly(zone);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"192.0.2.zone", "192-0-2.zone", "10.zone", "reverse.zone"})
+  void aNetworkIsNoZoneAndTheWarningAsksForTheOrigin(String name) throws IOException {
+    Path file = write(name, ZONE);
+    write("eu.example.zone", ZONE);
+
+    assertThat(PlanDirectory.read(file).zones()).isEmpty();
+    for (PlanSource source : List.of(PlanSource.of(directory), bySoa())) {
+      PlanCheck check = PlanCheck.of(source);
+      assertThat(check.errors()).isEmpty();
+      assertThat(check.contents().zones()).containsOnly(DomainName.of("eu.example."));
+      assertThat(check.warnings())
+          .singleElement()
+          .matches(it -> it.isStrict() && it.reason().contains("$ORIGIN"));
+    }
+  }
+
+  @Test
+  void aYamlFileThatIsNamedAfterANetworkIsSkippedWithAWarning() throws IOException {
+    write("192.0.2.yaml", "'1': {type: PTR, value: www.eu.example.}");
+
+    assertThat(read().zones()).isEmpty();
+    assertThat(read().remarks()).singleElement().asString().contains("2.0.192.in-addr.arpa.yaml");
+  }
+
+  @Test
+  void aFileThatStatesAZoneOfNumbersKeepsIt() throws IOException {
+    write("42.zone", "$ORIGIN 42.\n" + ZONE);
+
+    assertThat(PlanDirectory.read(directory).zones()).containsOnly(DomainName.of("42."));
+  }
+
+  @Test
+  void theOptionReadsNoLeftoverOrTemplateAndHidesNoMistake() throws IOException {
+    List<String> endings = List.of(".dpkg-old", ".ucf-dist", ".rpmnew", ".bak2", ".tmp", ".j2");
+    for (String ending : endings) {
+      write("db.192.0.2" + ending, REVERSE);
+    }
+    write("db.eu.example.dpkg-old", ZONE);
+    assertThat(PlanDirectory.read(bySoa()).zones()).isEmpty();
+    assertThat(PlanDirectory.read(bySoa()).ignored()).hasSize(endings.size() + 1);
+
+    write("3.0.192.in-addr.arpa.zone", REVERSE);
+    write("db.198.51.100", "");
+    assertThatThrownBy(() -> PlanDirectory.read(bySoa()))
+        .hasMessageContaining("the file is named after zone 3.0.192.in-addr.arpa.")
+        .hasMessageContaining("db.198.51.100");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 600, true", "1, 600, false", "-5, 600, false", "2, 512, false"})
+  void aJournalThatIsAheadOfItsFileGetsAWarningThatIsNotStrict(int serial, int end, boolean warns)
+      throws IOException {
+    write("eu.example.zone", ZONE);
+    ByteBuffer header =
+        ByteBuffer.allocate(64).put(";BIND LOG V9.2\n\0".getBytes(StandardCharsets.US_ASCII));
+    header.putInt(1).putInt(512).putInt(serial).putInt(end);
+    Files.write(directory.resolve("eu.example.zone.jnl"), header.array());
+
+    assertThat(PlanCheck.of(source()).warnings())
+        .hasSize(warns ? 1 : 0)
+        .allMatch(it -> !it.isStrict() && it.reason().contains("rndc sync"));
+  }
+
+  private PlanSource bySoa() {
+    return PlanSource.of(directory).with(PlanSource.Naming.SOA);
   }
 
   @ParameterizedTest
@@ -161,7 +277,7 @@ class DirectoryLayoutTest {
   }
 
   private PlanSource source() {
-    return PlanSource.of(directory).withBindNames();
+    return PlanSource.of(directory).with(PlanSource.Naming.BIND);
   }
 
   private PlannedContents read() throws IOException {
