@@ -298,6 +298,8 @@ class PowerDnsComparisonIT {
           PATCH | {'name': 'ZONE', 'type': 'SOA', REPLACE [{'content': 'a.test. b.test. 1 2 3 4 5'}]} | 204 | 422 | changes the SOA record
           PATCH | {'name': 'www.ZONE', 'type': 'CNAME', REPLACE [{'content': 'a.test.'}]}, {'name': 'www.ZONE', 'type': 'A', 'changetype': 'DELETE'} | 422 | 204 | lists a CNAME before the deletion
           PATCH | {'name': 'www.ZONE', 'type': 'CNAME', REPLACE []} | 422 | 204 | a REPLACE without records
+          PATCH | {'name': 'x.ZONE', 'type': 'LUA', REPLACE [{'content': 'A \\'f()\\''}]} | 204 | 422 | the type ALIAS or LUA
+          PATCH | {'name': 'x.ZONE', 'type': 'A', REPLACE [{'content': '192.0.2.1', 'set-ptr': true}]} | 204 | 422 | set-ptr
           PATCH | {'name': 'x+y.ZONE', 'type': 'A', REPLACE [{'content': '192.0.2.1'}]} | 422 | 204 | a name with unusual characters
           PATCH | {'name': 'x.ZONE', 'type': 'MX', REPLACE [{'content': '010  a.test.'}]} | 422 | 204 | another valid spelling
           PUT | {'kind': 'Slave', 'masters': []} | 204 | 422 | a PUT that changes a

@@ -11,6 +11,7 @@ import static dev.holdfast.server.PowerDnsClient.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -19,6 +20,7 @@ import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.Variant;
 import dev.holdfast.wanted.Placeholder;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -213,6 +215,20 @@ class PowerDnsWriteBackTest {
 
     names.up("192.0.2.8");
     names.awaitAnswer(name, "192.0.2.8");
+  }
+
+  @Test
+  void anAliasWithoutAddressesDoesNotGoWithTheLastRecordBesideIt() {
+    String name = "dangling.example.";
+    names.enact(
+        new Command.Desired(
+            DomainName.of(name),
+            RecordSetMessages.contents(List.of(set("", "TXT", "\"note\""))),
+            alias(name, "nowhere.example.").intent().orElseThrow()));
+
+    assertThat(tool.patch(ZONE, delete(name, "TXT")).error()).contains(name + " A has an ALIAS");
+
+    assertThat(hasPolicy(name)).isTrue();
   }
 
   @Test
