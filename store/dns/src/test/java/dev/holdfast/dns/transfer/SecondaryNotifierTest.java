@@ -196,8 +196,9 @@ class SecondaryNotifierTest {
     int port = secondary.address().getPort();
     listAt(InetSocketAddress.createUnresolved("ns2.example", port));
     notifier.reconfigure();
-    zones.set(atSerial(2));
-    secondary.setSerial(2);
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> notifier.secondaries().getFirst().problem().endsWith("is unknown"));
 
     byte[] loopback = secondary.address().getAddress().getAddress();
     listAt(new InetSocketAddress(InetAddress.getByAddress("ns2.example", loopback), port));
