@@ -73,6 +73,7 @@
     <tests.fuzzing>jazzer.hooks = false</tests.fuzzing>
     <fuzz.minutes>5</fuzz.minutes>
 
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <awssdk.version>2.59.7</awssdk.version>
@@ -403,6 +404,11 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.tngtech.archunit</groupId>
+        <artifactId>archunit</artifactId>
+        <version>${archunit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

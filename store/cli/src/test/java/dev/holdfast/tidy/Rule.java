@@ -28,15 +28,10 @@ interface Rule {
         new MachinePath(),
         new BrokenLink(),
         new DescribedPackage(),
-        new PackageCircle("store/protocol"),
-        new PackageCircle("store/server"),
-        new PackageCircle("store/agents"),
         new MarkdownJavadoc(),
-        new UnskippableTest(),
         new UnguardedThread(),
-        new OwnProcessStart(),
         new UnquotedCommand(),
-        new PrivateComparison(),
+        new CatchAllChange(),
         new ScheduledTest());
   }
 }

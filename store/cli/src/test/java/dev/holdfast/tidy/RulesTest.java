@@ -106,15 +106,6 @@ class RulesTest {
   }
 
   @Test
-  void testsThatCanBeSkippedAreFound() throws IOException {
-    var disabled = "import org.junit.jupiter.api." + "Disabled;";
-    var assumption = "import static org.junit.jupiter.api." + "Assumptions.assumeTrue;";
-    var condition = "import org.junit.jupiter.api." + "condition.EnabledOnOs;";
-    write("T.java", String.join("\n", disabled, assumption, condition, "class T {}", ""));
-    assertThat(breaches(new UnskippableTest())).hasSize(3);
-  }
-
-  @Test
   void threadsThatAnExceptionEndsAreFound() throws IOException {
     String text =
         "    t = Thread.ofPlatform().daemon().unstarted(this::run);\n"
@@ -128,47 +119,14 @@ class RulesTest {
   }
 
   @Test
-  void circlesOfPackagesAreFound() throws IOException {
-    String sources = "m/src/main/java/dev/holdfast/";
-    write(sources + "a/A.java", "import dev.holdfast.b.B;\n");
-    write(sources + "b/B.java", "import dev.holdfast.c.C;\n/// See [dev.holdfast.a.A].\n");
-    write(sources + "c/C.java", "import dev.holdfast.b.B;\nimport dev.holdfast.c.C.Inner;\n");
-
-    assertThat(breaches(new PackageCircle("m")))
-        .singleElement()
-        .asString()
-        .contains("c/C.java")
-        .endsWith("] dev.holdfast.b -> dev.holdfast.c -> dev.holdfast.b");
-    assertThat(breaches(new PackageCircle("misspelt"))).hasSize(1);
-  }
-
-  @Test
-  void processesThatAreStartedOutsideTheirModuleAreFound() throws IOException {
-    String text =
-        "new Process"
-            + "Builder(command).start();\n"
-            + "Runtime.getRuntime()."
-            + "exec(command);\n"
-            + "Program.of(command).start();\n";
-    write("store/process/src/main/java/A.java", text);
-    write("chaos/src/test/java/A.java", text);
-
-    assertThat(breaches(new OwnProcessStart()))
-        .extracting(finding -> finding.substring(0, finding.indexOf(' ')))
-        .containsExactly("chaos/src/test/java/A.java:1", "chaos/src/test/java/A.java:2");
-  }
-
-  @Test
-  void followersThatCompareStatesOrIgnoreNewChangesAreFound() throws IOException {
-    String comparison = "was.differences(is, this::add);\n";
+  void followersThatIgnoreNewChangesAreFound() throws IOException {
     String open = "default -> false;\ncase StateChange _ -> false;\n";
-    write("store/server/src/main/java/A.java", comparison + open);
+    write("store/server/src/main/java/A.java", open);
     write("store/server/src/main/java/B.java", "import dev.holdfast.protocol.delta.X;\n" + open);
-    write("store/replica/src/main/java/C.java", comparison);
 
-    assertThat(breaches(new PrivateComparison()))
+    assertThat(breaches(new CatchAllChange()))
         .extracting(it -> it.substring("store/server/src/main/java/".length(), it.indexOf(' ')))
-        .containsExactlyInAnyOrder("A.java:1", "B.java:2", "B.java:3");
+        .containsExactlyInAnyOrder("B.java:2", "B.java:3");
   }
 
   @Test

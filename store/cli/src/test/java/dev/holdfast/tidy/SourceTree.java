@@ -29,13 +29,17 @@ record SourceTree(List<SourceFile> files) {
   /// Where a node started from the tree keeps its data.
   private static final String NODE_DATA = "data";
 
-  /// The repository that the tests run in: the nearest directory above with a Maven wrapper.
   static SourceTree ofThisRepository() {
+    return under(repository());
+  }
+
+  /// The repository that the tests run in: the nearest directory above with a Maven wrapper.
+  static Path repository() {
     var directory = Path.of("").toAbsolutePath();
     while (!Files.exists(directory.resolve("mvnw"))) {
       directory = directory.getParent();
     }
-    return under(directory);
+    return directory;
   }
 
   static SourceTree under(Path root) {

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 /// agents during an upgrade. Skip such a class on a first reading.
 ///
 /// An earlier rule builds on the same code as the rule that has replaced it, so both lie in one
-/// package. Other classes use it only in the places that `LegacyEntriesTest` lists.
+/// package. Other classes use it only in the places that `ArchitectureTest` lists.
 ///
 /// | earlier design | classes | today's design |
 /// |---|---|---|
@@ -31,6 +31,6 @@ import java.lang.annotation.Target;
 /// A log of an earlier format must lead to the same state and checksum as in the release that wrote
 /// it. So do not correct a rule of the state machine in such a class, even if it looks wrong.
 @Documented
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 public @interface Legacy {}
