@@ -172,7 +172,9 @@ class RulesTest {
   @Test
   void testsThatNoBuildRunsAreFound() throws IOException {
     String sized = "import dev.holdfast.testing.TestSize;\n";
-    write("CONTRIBUTING.md", "\n### What runs when\n| `BIT` | why |\n### Other\n| `EIT` |\n");
+    write(
+        "docs/contributing/tests.md",
+        "\n### What runs when\n| `BIT` | why |\n### Other\n| `EIT` |\n");
     write("x/src/test/java/AIT.java", sized + "@Tag(\"long\")\nclass AIT {}\n");
     write("x/src/test/java/BIT.java", "  @Tag(\"full-only\")\n  void b() {}\n");
     write("x/src/test/java/CTest.java", "@Tag(\"thorough\")\nclass CTest {}\n");

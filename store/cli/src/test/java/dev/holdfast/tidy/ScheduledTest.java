@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Every test runs in CI, or CONTRIBUTING.md names it as an exception.
+/// Every test runs in CI, or docs/contributing/tests.md names it as an exception.
 ///
 /// `.ci/run --all` finds the tests that have a full size by their tags, so a test that asks for its
 /// size needs one of those tags.
 record ScheduledTest() implements Rule {
 
   private static final String NAME = "scheduled-test";
-  private static final Path PAGE = Path.of("CONTRIBUTING.md");
+  private static final Path PAGE = Path.of("docs/contributing/tests.md");
   private static final String LONG = "@Tag(\"long\")";
   private static final String FULL_ONLY = "@Tag(\"full-only\")";
   private static final Pattern UNKNOWN_TAG =
