@@ -3,7 +3,6 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.core.Enactment;
 import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.state.Command;
@@ -26,8 +25,8 @@ import java.util.stream.Stream;
 /// of `AtomicPlans.tla`.
 ///
 /// The store enforces them, because an enactor of an earlier release does not know that a plan is
-/// atomic, and sends it in slices. [Enactment] writes such a plan atomically, and refuses a command
-/// that leaves a name out.
+/// atomic, and sends it in slices. [dev.holdfast.protocol.core.Enactment] writes such a plan
+/// atomically, and refuses a command that leaves a name out.
 ///
 /// Suppose that plan 7 moves `app` and `db`, a guard refuses it at `db`, and somebody then puts
 /// another address at `db`. The fence now refuses plan 7 there for good, and `app` must not move

@@ -4,7 +4,6 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.core.EnactRules;
-import dev.holdfast.protocol.core.Enactment;
 import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.core.WriteRules;
 import dev.holdfast.protocol.state.Command;
@@ -26,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// The rules that [Enactment] asks for one command, in their order.
+/// The rules that [dev.holdfast.protocol.core.Enactment] asks for one command, in their order.
 ///
 /// | | rule | why it has this place |
 /// |---|---|---|

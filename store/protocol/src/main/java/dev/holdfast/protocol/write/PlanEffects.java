@@ -5,7 +5,6 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.Plans;
 import dev.holdfast.protocol.core.Fence;
-import dev.holdfast.protocol.core.LiveWriter;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -315,8 +314,9 @@ public final class PlanEffects {
     return ChangeKind.of(name, written, Optional.of(plan));
   }
 
-  /// The plan's contents as [LiveWriter] would write them. Whether the nodes keep the DS of an
-  /// inner zone depends on that zone, so a DS that the plan lacks is taken to stay.
+  /// The plan's contents as [dev.holdfast.protocol.core.LiveWriter] would write them. Whether the
+  /// nodes keep the DS of an inner zone depends on that zone, so a DS that the plan lacks is taken
+  /// to stay.
   public static RecordSets asWritten(NameState name, RecordSets planned) {
     Zone zone = name.zone().orElseThrow();
     RecordSets contents =

@@ -3,7 +3,6 @@ package dev.holdfast.protocol.zones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.core.DirectRules;
-import dev.holdfast.protocol.core.DirectWrites;
 import dev.holdfast.protocol.core.WriteRules;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
@@ -19,7 +18,7 @@ import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The rules that [DirectWrites] asks for one command, in their order.
+/// The rules that [dev.holdfast.protocol.core.DirectWrites] asks for one command, in their order.
 ///
 /// | | rule | why it has this place |
 /// |---|---|---|
