@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
-/// Carries out every procedure of `docs/tasks/dnssec.md` with the commands of that page and short
+/// Carries out every procedure of the manual's DNSSEC pages with their commands and short
 /// times. The procedures run at the same time, each in a zone of its own. A caching unbound is
 /// asked throughout, and may neither reject an answer nor stop validating a zone that is still
 /// signed.
@@ -94,7 +94,12 @@ class DnssecProceduresIT {
 
   @BeforeEach
   void start() throws Exception {
-    page = new ManualPage(Path.of("../../docs/tasks/dnssec.md"));
+    page =
+        new ManualPage(
+            "tasks/dnssec.md",
+            "tasks/dnssec-keys.md",
+            "tasks/dnssec-moves.md",
+            "reference/dnssec.md");
     KnotSigner registry = keep(new KnotSigner("test.", directory.resolve("registry")));
     registry.generate(13, true);
     registry.generate(13, false);
@@ -193,6 +198,7 @@ class DnssecProceduresIT {
   private void sign(ManualZone zone) throws Exception {
     create(zone);
     page.begin("Sign", 6);
+    page.begin("Keys and algorithms", 0);
     String ds = printedDs(zone.runAndCompare(SIGN));
     String dig = "dig @127.0.0.1 -p 7211 mail.eu.example. A +dnssec +noall +answer";
     zone.until("signatures", () -> zone.run(dig).contains("RRSIG"));
@@ -258,7 +264,8 @@ class DnssecProceduresIT {
     zone.run(SIGN + " --nxdomain");
     untilMissingNameHas(zone, Rcode.NXDOMAIN);
 
-    page.begin("Roll keys", 6);
+    page.begin("Roll keys", 3);
+    page.begin("Rollovers", 3);
     Signing first = zone.signing();
     zone.run(ROLL);
     untilKeyCount(zone, 2);
@@ -270,6 +277,7 @@ class DnssecProceduresIT {
     zone.waitForTtl();
 
     page.begin("Unsign", 3);
+    page.begin("The end of signing", 0);
     zone.runAndCompare(UNSIGN);
     zone.client().allowInsecureAnswers();
     zone.submitDs();
@@ -329,6 +337,7 @@ class DnssecProceduresIT {
     zone.untilSecure();
 
     page.begin("If the nodes cannot ask the parent", 0);
+    page.begin("The TTL of the DS record", 0);
     String published = "holdfast zone confirm-ds eu.example. --published 24123 --ds-ttl 1d";
     String gone = "holdfast zone confirm-ds eu.example. --gone --ds-ttl 1d";
     Signing first = zone.signing();
@@ -370,6 +379,7 @@ class DnssecProceduresIT {
   private void changeValidity(ManualZone zone) throws Exception {
     sign(zone);
     page.begin("Change the validity of signatures", 0);
+    page.begin("Signatures and the SOA", 0);
     String longer = SIGN + " --validity 30d";
     zone.run(ROLL);
     zone.let("30d", "90s");

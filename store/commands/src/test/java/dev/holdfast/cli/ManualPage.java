@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A page of the manual, and a record of the parts of it that a test has carried out. Several
-/// threads may use it at the same time.
+/// The manual's pages on one subject, and a record of the parts of them that a test has carried
+/// out. Several threads may use it at the same time.
 final class ManualPage {
 
   /// The zone of the page's examples. A command that names it is complete, and other code in the
@@ -39,12 +39,20 @@ final class ManualPage {
   private final Set<String> ran = ConcurrentHashMap.newKeySet();
   private final Set<String> compared = ConcurrentHashMap.newKeySet();
 
-  ManualPage(Path file) throws IOException {
+  /// @param files paths within `docs`
+  ManualPage(String... files) throws IOException {
+    for (String file : files) {
+      read(Path.of("../../docs", file));
+    }
+  }
+
+  private void read(Path file) throws IOException {
     for (String section : Files.readString(file).split("(?m)^#+ ")) {
       List<String> found = commandsIn(section);
       long steps = STEP.matcher(section).results().count();
       if (steps > 0 || !found.isEmpty()) {
-        sections.put(section.lines().findFirst().orElseThrow(), steps);
+        String heading = section.lines().findFirst().orElseThrow();
+        assertThat(sections.put(heading, steps)).as("a second section '%s'", heading).isNull();
       }
       commands.addAll(found);
     }
