@@ -67,7 +67,7 @@ class WorkflowEndToEnd {
               prepare("cat reader.token"),
               "${{ secrets.HOLDFAST_DEPLOY_TOKEN }}",
               prepare("cat planner.token"));
-      Workflow workflow = Workflow.in("docs/tasks/git.md").getLast();
+      Workflow workflow = Workflow.in("docs/tasks/github-actions.md").getLast();
       Script runner = runner().with("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
 
       Script.Run review = workflow.run("review", runner, values);
@@ -101,7 +101,7 @@ class WorkflowEndToEnd {
 
   @Test
   void aForkGetsTheCheckWithoutAClusterAndNoJobOnTheOwnRunner() throws Exception {
-    List<Workflow> workflows = Workflow.in("docs/tasks/git.md");
+    List<Workflow> workflows = Workflow.in("docs/tasks/github-actions.md");
     Workflow check = workflows.getFirst();
     Workflow own = workflows.getLast();
     assertThat(check.document().toString()).doesNotContain("secrets.", "vars.");
