@@ -37,10 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
-/// Carries out every procedure of the manual's DNSSEC pages with their commands and short
-/// times. The procedures run at the same time, each in a zone of its own. A caching unbound is
-/// asked throughout, and may neither reject an answer nor stop validating a zone that is still
-/// signed.
+/// Carries out every procedure of the manual's DNSSEC pages with their commands and short times.
+/// The procedures run at the same time, each in a zone of its own. A caching unbound is asked
+/// throughout, and may neither reject an answer nor stop validating a zone that is still signed.
 ///
 /// Knot is the registry of `test.`, and the other signer of the zones that move.
 @Tag("long")
