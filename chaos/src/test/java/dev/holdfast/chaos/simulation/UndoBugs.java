@@ -89,6 +89,10 @@ final class UndoBugs {
             edit(WRITE + "RejectedValues.java", "state.has(Feature.REJECTED_ADDRESSES)", "false"),
             "never empty"),
         of(
+            "aRollBackLeavesTheLaterDeletionOfARecordSetThatItsPlanKeeps",
+            edit(PLAN_EDITS, "state.has(Feature.KEPT_TYPES_IN_ROLL_BACKS)", "false"),
+            "containment"),
+        of(
             "aPutInTheFirstStageOpensNoLargerStage",
             edit(WRITE + "StageLimit.java", ".repairs = true", ".repairs = false"),
             "containment"),

@@ -245,6 +245,9 @@ public enum Feature {
   /// A plan does not hide a wildcard from a new name whose own addresses are rejected.
   REJECTED_ADDRESSES(10),
 
+  /// The rollback of a plan does not undo a later deletion of a record set that the plan keeps.
+  KEPT_TYPES_IN_ROLL_BACKS(10),
+
   /// An abort deletes a new subtree even if it cannot restore some other name.
   ABORTED_SUBTREES(10),
 

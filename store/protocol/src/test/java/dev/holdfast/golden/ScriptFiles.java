@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /// | `... rise 2` | another schedule of the checks |
 /// | `ALIAS 60 lb.example.` | an ALIAS of both families |
 /// | `ALIAS 60 lb.example. AAAA` | an ALIAS of one family |
+/// | `TXT kept` | a type that the plan leaves as it is |
 /// | `nothing` | no records |
 final class ScriptFiles {
 
@@ -52,6 +53,7 @@ final class ScriptFiles {
     List<RecordSet> sets = new ArrayList<>();
     List<PooledSet> pooled = new ArrayList<>();
     List<Alias> aliases = new ArrayList<>();
+    List<RecordType> kept = new ArrayList<>();
     for (String text : records.split(" and ")) {
       List<String> words = List.of(text.split(" "));
       if (words.contains("ALIAS")) {
@@ -65,12 +67,14 @@ final class ScriptFiles {
       } else if (words.contains("pool")) {
         pooled.add(pooledSet(text));
         sets.add(pooled.getLast().whole());
+      } else if (words.size() == 2 && words.getLast().equals("kept")) {
+        kept.add(RecordType.of(words.getFirst()));
       } else if (!text.equals("nothing")) {
         sets.add(ScriptCommand.recordSet(words));
       }
     }
     return new Command.Desired(
-        owner, RecordSets.of(sets), Intent.of(new Definition(pooled, aliases)));
+        owner, RecordSets.of(sets), new Intent(new Definition(pooled, aliases), kept, false));
   }
 
   private static PooledSet pooledSet(String record) {

@@ -489,6 +489,22 @@ public class RareUndosTest {
     assertThat(run.waiting()).isEmpty();
   }
 
+  /// The order of seeds 86000376 and 86001230. The frozen name keeps the first plan unfinished.
+  @Test
+  public void aRollBackLeavesTheLaterDeletionOfARecordSetThatItsPlanKeeps() {
+    run.write("n1", Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
+    run.agents.rest();
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    run.write("n1 n2", Map.of(RecordType.A, fixed(3), RecordType.TXT, new Stated.Kept()));
+    run.agents.rest();
+    long keeping = lastPlan();
+    commit("n1", fixed(4));
+
+    rollBack(keeping);
+
+    assertThat(run.judges.view().at(name("n1")).wanted()).isEqualTo(Map.of(RecordType.A, fixed(4)));
+  }
+
   private void letWildcardFailClosed() {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));

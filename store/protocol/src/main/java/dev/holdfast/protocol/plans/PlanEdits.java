@@ -299,8 +299,16 @@ public final class PlanEdits {
         || whole()
             .filter(it ->
                 it.contents().covers(name.owner())
-                    && it.contents().wanted(name.owner()).isSameAt(type, written.wanted()))
+                    && it.contents().wanted(name.owner()).isSameAt(type, written.wanted())
+                    && !keeps(it, name, type))
             .isPresent();
+  }
+
+  /// A plan lists no records for a type that it keeps, but does not ask for their deletion.
+  private boolean keeps(Plan.Sealed plan, NameState name, RecordType type) {
+    return state.has(Feature.KEPT_TYPES_IN_ROLL_BACKS)
+        && plan.contents().intent(name.owner()).keptTypes().contains(type)
+        && !plan.contents().wanted(name.owner()).has(type);
   }
 
   /// A put may have overtaken the plan, or an abort may have undone it. Its value has then stayed
