@@ -89,6 +89,13 @@ final class UndoBugs {
             edit(WRITE + "RejectedValues.java", "state.has(Feature.REJECTED_ADDRESSES)", "false"),
             "never empty"),
         of(
+            "aNewNameWaitsForItsParentWhoseAddressesAreRejected",
+            edit(
+                WRITE + "RejectedValues.java",
+                "!rejected.containsAll(wanted.differing(Wanted.NONE))",
+                "rejected == null"),
+            "never empty"),
+        of(
             "aRollBackLeavesTheLaterDeletionOfARecordSetThatItsPlanKeeps",
             edit(PLAN_EDITS, "state.has(Feature.KEPT_TYPES_IN_ROLL_BACKS)", "false"),
             "containment"),

@@ -505,6 +505,25 @@ public class RareUndosTest {
     assertThat(run.judges.view().at(name("n1")).wanted()).isEqualTo(Map.of(RecordType.A, fixed(4)));
   }
 
+  /// The order of seed 86008752.
+  @Test
+  public void aNewNameWaitsForItsParentWhoseAddressesAreRejected() {
+    Script wide = new Script(Namespace.WIDE, 1);
+    wide.write("s.w www.s.w", fixed(3));
+    wide.agents.rest();
+    wide.rollBackLastPlan();
+    wide.remove("s.w www.s.w");
+    wide.agents.rest();
+    wide.write("s.w", fixed(3));
+    wide.write("www.s.w", fixed(4));
+    wide.agents.rest();
+    assertThat(wide.addresses("www.s.w")).isEmpty();
+
+    wide.write("s.w", fixed(4));
+    wide.agents.rest();
+    assertThat(wide.waiting()).isEmpty();
+  }
+
   private void letWildcardFailClosed() {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));

@@ -5,6 +5,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.core.Draft;
+import dev.holdfast.protocol.core.Fence;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -15,9 +16,12 @@ import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Edit;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Keeps plans from bringing a value that a rollback has rejected, and ends the rejections that the
@@ -25,9 +29,22 @@ import java.util.Optional;
 ///
 /// A plan that follows files leaves a rejected record set alone, so that the name's other record
 /// sets go on. Any other plan is refused at that name. So is every plan at a new name below a
-/// wildcard while its addresses are rejected, because the other record sets would hide the
-/// wildcard.
-record RejectedValues(Rejections rejections, Writer writer, long generation) {
+/// wildcard while its addresses are rejected, if the plan has other records for that name or its
+/// subtree. Those records would hide the wildcard.
+final class RejectedValues {
+  private final Rejections rejections;
+  private final Writer writer;
+  private final long generation;
+
+  /// Whether the plan would write a record into a new subtree, by the subtree's top. All names of a
+  /// large subtree may be rejected, and each of them asks.
+  private final Map<DomainName, Boolean> begunSubtrees = new HashMap<>();
+
+  RejectedValues(Rejections rejections, Writer writer, long generation) {
+    this.rejections = rejections;
+    this.writer = writer;
+    this.generation = generation;
+  }
 
   /// Takes the rejected values out of what files want, and marks their record sets as changed by
   /// hand. The rollback could not set that mark if the name was frozen, or if no plan with the
@@ -79,16 +96,18 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
     Wanted next = update.after().live().wanted();
     if (!(writer instanceof Writer.OfPlan it)
         || !name.wanted().isEmpty()
-        || next.isEmpty()
         || !it.plan().contents().covers(name.owner())) {
       return Optional.empty();
     }
+    Optional<DomainName> top = NewNames.subtreeOf(name);
     Wanted wildcard =
-        NewNames.subtreeOf(name)
-            .flatMap(DomainName::parent)
+        top.flatMap(DomainName::parent)
             .map(above -> name.zone().orElseThrow().at(above.wildcard()).wanted())
             .orElse(Wanted.NONE);
-    if (!NewNames.hasAddress(wildcard)) {
+    if (!NewNames.hasAddress(wildcard)
+        || next.isEmpty()
+            && !begunSubtrees.computeIfAbsent(
+                top.orElseThrow(), key -> begins(it.plan(), name.zone().orElseThrow(), key))) {
       return Optional.empty();
     }
     return rejections.against(name.owner(), it.plan().contents().wanted(name.owner())).stream()
@@ -98,6 +117,19 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
                 || wildcard.has(rejection.type())
                 || wildcard.has(RecordType.CNAME))
         .findFirst();
+  }
+
+  /// Whether the plan still has a record set for the subtree that is not rejected.
+  private boolean begins(Plan.Sealed plan, Zone zone, DomainName top) {
+    return plan.contents().endpoints().tailMap(top, true).keySet().stream()
+        .takeWhile(owner -> owner.isWithin(top))
+        .filter(owner -> !owner.isOuterSide() && Fence.passes(plan.generation(), zone.at(owner)))
+        .anyMatch(owner -> {
+          Wanted wanted = plan.contents().wanted(owner);
+          List<RecordType> rejected =
+              rejections.against(owner, wanted).stream().map(Rejection::type).toList();
+          return !rejected.containsAll(wanted.differing(Wanted.NONE));
+        });
   }
 
   /// The failover of an earlier release's planner is no edit.
