@@ -26,7 +26,9 @@ import java.util.stream.Stream;
 final class EditJudge {
 
   /// The last edit of a record set, which a plan has made.
-  private record Planned(long generation, Optional<Stated> replaced) {}
+  ///
+  /// @param fenceBefore that of the name before the edit
+  private record Planned(long generation, Optional<Stated> replaced, long fenceBefore) {}
 
   private final World world;
   private final Chronicle chronicle;
@@ -201,7 +203,12 @@ final class EditJudge {
     planned.remove(slot);
     forgotten.remove(slot);
     if (act.isEnactment() && hadAnswer) {
-      planned.put(slot, new Planned(act.plan().orElseThrow().generation(), slot.in(act.before())));
+      planned.put(
+          slot,
+          new Planned(
+              act.plan().orElseThrow().generation(),
+              slot.in(act.before()),
+              act.before().at(slot.owner()).fence()));
     }
     if (!act.isEnactment()) {
       staged.remove(slot);
@@ -343,6 +350,11 @@ final class EditJudge {
     }
     if (author < generation) {
       return !chronicle.isDeleted(plan.plan()) && chronicle.onlyRepeats(plan, author);
+    }
+    // Only a planner goes on with a plan that another write has overtaken.
+    if (planned.get(slot).fenceBefore > generation
+        && chronicle.edits(slot).getFirst().isManualChange()) {
+      return false;
     }
     return !slot.in(plan.plan().atOpening()).equals(slot.in(plan.plan().files()))
         && chronicle.edits(slot).stream()

@@ -505,6 +505,28 @@ public class RareUndosTest {
     assertThat(run.judges.view().at(name("n1")).wanted()).isEqualTo(Map.of(RecordType.A, fixed(4)));
   }
 
+  /// The order of seed 86002000.
+  @Test
+  public void thePlanOfAPersonCarriesNothingForAPlanThatWasOvertaken() {
+    Command.Held held = new Command.Held.Endpoints(List.of(name("n1")));
+    run.operator.send(new Command.Freeze(held));
+    run.write("n1", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
+    run.agents.rest();
+    long overtaken = lastPlan();
+    run.agents.planner(0).pause();
+    run.operator.send(new Command.Unfreeze(held));
+    run.operator.rollBack(
+        new Command.Selection.LiveFrom(overtaken), Optional.of(RecordType.A), false);
+    run.write("n1", Map.of(RecordType.A, fixed(4), RecordType.TXT, TEXT));
+    run.operator.submit(run.files(), name("n1")::equals);
+    run.agents.rest();
+
+    rollBack(overtaken);
+
+    assertThat(run.judges.view().at(name("n1")).wanted())
+        .isEqualTo(Map.of(RecordType.A, fixed(4), RecordType.TXT, TEXT));
+  }
+
   /// The order of seed 86008752.
   @Test
   public void aNewNameWaitsForItsParentWhoseAddressesAreRejected() {
