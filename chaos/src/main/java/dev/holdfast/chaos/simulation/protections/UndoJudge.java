@@ -94,10 +94,20 @@ final class UndoJudge {
             .filter(it ->
                 it.type().equals(slot.type())
                     && Catalogue.isIn(it.owner(), Catalogue.zoneOf(slot.owner()))
-                    && (isRepeat || it.in(plan.plan().files()).equals(value)))
+                    && (isRepeat || it.in(plan.plan().files()).equals(value))
+                    && isPending(plan, it.owner(), act.before()))
             .forEach(it -> noteUnreached(act, plan, it));
       }
     }
+  }
+
+  /// Whether the plan still waits at the name, or has the newest files for it, which a planner
+  /// repeats.
+  private boolean isPending(Chronicle.Sealed sealed, DomainName owner, View view) {
+    long generation = sealed.plan().generation();
+    return view.at(owner).fence() < generation
+        || chronicle.plans().tailMap(generation + 1).values().stream()
+            .noneMatch(it -> !it.plan().isManual() && it.names().contains(owner));
   }
 
   private void noteUnreached(Act act, Chronicle.Sealed sealed, Slot slot) {

@@ -527,6 +527,23 @@ public class RareUndosTest {
         .isEqualTo(Map.of(RecordType.A, fixed(4), RecordType.TXT, TEXT));
   }
 
+  /// The order of seed 86006680.
+  @Test
+  public void aRollBackInARollOutRejectsNothingOfAPlanThatNewerFilesHaveReplaced() {
+    run.operator.setStages(SHOP);
+    commit("n1 n2", fixed(3));
+    PlanFiles wrong = run.files();
+    commit("n2", fixed(4));
+    rollBack(lastPlan());
+    run.operator.rollBack(new Command.Selection.Endpoints(List.of(name("n1"))));
+    run.operator.submit(wrong, name("n2")::equals);
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+
+    assertThat(run.addresses("n2")).hasSize(3);
+  }
+
   /// The order of seed 86008752.
   @Test
   public void aNewNameWaitsForItsParentWhoseAddressesAreRejected() {
