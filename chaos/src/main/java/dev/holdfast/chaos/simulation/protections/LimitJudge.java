@@ -454,7 +454,7 @@ final class LimitJudge {
       rollingOut
           .filter(plan -> plan.isOfNewestFiles() && !plan.isManual())
           .ifPresent(plan -> {
-            for (DomainName owner : namesOf(plan)) {
+            for (DomainName owner : namesOf(plan, act.after())) {
               View.Name name = act.after().at(owner);
               if (isOutstanding(plan, act.after(), owner) && name.fence() < plan.generation()) {
                 throw Property.CONTAINMENT.broken(
@@ -465,12 +465,13 @@ final class LimitJudge {
     }
   }
 
-  /// The names of all plans from the same files. Those of other plans, and of abandoned ones, are
-  /// no part of the rollout.
-  private List<DomainName> namesOf(Act.Submitted plan) {
+  /// The names at which plans from the same files still wait. Those of other plans, and of
+  /// abandoned ones, are no part of the rollout.
+  private List<DomainName> namesOf(Act.Submitted plan, View view) {
     return chronicle.plans().values().stream()
         .filter(it -> it.plan().isSameChangeAs(plan) && !chronicle.isAbandoned(it.plan()))
-        .flatMap(it -> it.names().stream())
+        .flatMap(it ->
+            it.names().stream().filter(owner -> view.at(owner).fence() < it.plan().generation()))
         .toList();
   }
 

@@ -563,6 +563,28 @@ public class RareUndosTest {
     assertThat(wide.waiting()).isEmpty();
   }
 
+  /// The order of seed 86003910. The first plan is done with `n3`, whose value was rejected then.
+  @Test
+  public void aStagePassesAlthoughAFinishedPlanOfItsFilesHasANameThatWasGivenBack() {
+    run.operator.setStages(SHOP);
+    run.write("n1", fixed(3));
+    run.write("n3", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
+    run.agents.rest();
+    run.operator.rollBack(
+        new Command.Selection.LiveFrom(lastPlan()), Optional.of(RecordType.A), false);
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+    run.operator.send(new Command.GiveBack(List.of(name("n1"))));
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+    run.operator.send(new Command.GiveBack(List.of(name("n3"))));
+    run.operator.advanceRollOuts();
+
+    passAllGates();
+    assertThat(run.waiting()).isEmpty();
+  }
+
   private void letWildcardFailClosed() {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));
