@@ -248,14 +248,19 @@ final class RetirementJudge {
               .anyMatch(Optional.of(owner)::equals)
           && !world.exempts(
               Situation.POINTER_OF_MANUAL_ADDRESS,
-              chronicle
-                  .edits(new Slot(machine.owner(), RecordType.A))
-                  .getFirst()
-                  .isManualChange())) {
+              isPutBack(chronicle.edits(new Slot(machine.owner(), RecordType.A))))) {
         throw Property.RETIREMENT.broken("a live address loses its PTR record", owner, machine);
       }
       world.count(Situation.POINTER_RETIRED);
     }
+  }
+
+  /// Whether a person has written the addresses, or has rolled their retirement back. No source has
+  /// a name after its retirement.
+  private static boolean isPutBack(List<Chronicle.Edit> edits) {
+    Chronicle.Edit last = edits.getFirst();
+    return last.isManualChange()
+        || last.isUndo() && last.before().isEmpty() && edits.get(1).plan().isEmpty();
   }
 
   /// Counts the names that have left the files, and that [#judgeReferences] demands to stay.

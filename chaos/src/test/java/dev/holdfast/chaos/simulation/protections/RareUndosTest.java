@@ -563,6 +563,29 @@ public class RareUndosTest {
     assertThat(wide.waiting()).isEmpty();
   }
 
+  /// The order of seed 86009588.
+  @Test
+  public void theRollBackOfARetirementDoesNotKeepThePointerOfItsHost() {
+    Script wide = new Script(Namespace.WIDE, 1);
+    wide.write("m2", WideCatalogue.machine(name("m2"), false));
+    Stated.Fixed address = WideCatalogue.machine(name("m1"), false);
+    wide.write("m1", address);
+    wide.agents.rest();
+    wide.operator.allowRetiring(SHOP, 1);
+    wide.remove("m1");
+    wide.agents.rest();
+    wide.world.pass(Commands.RETIREMENT_DELAY);
+    wide.agents.rest();
+    wide.operator.rollBack(new Command.Selection.Endpoints(List.of(name("m1"))));
+    wide.operator.allowRetiring(WideCatalogue.REVERSE, 1);
+    wide.world.pass(Commands.RETIREMENT_DELAY);
+    wide.agents.rest();
+
+    assertThat(wide.addresses("m1")).isEqualTo(address.values());
+    DomainName pointer = WideCatalogue.pointerOf(address.values().first()).orElseThrow();
+    assertThat(wide.judges.view().at(pointer).wanted()).isEmpty();
+  }
+
   /// The order of seed 86003910. The first plan is done with `n3`, whose value was rejected then.
   @Test
   public void aStagePassesAlthoughAFinishedPlanOfItsFilesHasANameThatWasGivenBack() {
