@@ -18,6 +18,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.server.planner.DefinitionFeed;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.FollowDefinitionsRequest;
+import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.PooledSet;
@@ -228,7 +229,7 @@ class DefinitionFeedTest {
 
   private void change(Random random) {
     String zone = ZONES.get(random.nextInt(ZONES.size()));
-    switch (random.nextInt(20)) {
+    switch (random.nextInt(25)) {
       case 0, 1 -> store.createZone(zone);
       case 2 ->
           store.apply(
@@ -239,15 +240,38 @@ class DefinitionFeedTest {
             random.nextBoolean() ? new Command.GrantRole(grant) : new Command.RevokeRole(grant));
       }
       case 4, 5, 6 -> store.seal(List.of(entry(random)));
+      case 7, 8, 9 ->
+          store.apply(
+              new Command.EnactPlan(
+                  recentPlan(random),
+                  new Command.Scope.All(),
+                  Command.Mode.INDEPENDENT,
+                  List.of()));
+      case 10 -> store.apply(new Command.AbandonPlan(recentPlan(random)));
+      case 11 -> store.apply(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
       default -> store.enact(List.of(entry(random)));
     }
+  }
+
+  private long recentPlan(Random random) {
+    return Math.max(1, store.state().lastGeneration() - random.nextInt(6));
+  }
+
+  /// While its ALIAS stays within the store, this name looks like one without targets.
+  private static Command.Desired pooledWithAlias(String name, String target) {
+    Command.Desired pooled = pooled(name, "192.0.2.1");
+    List<PooledSet> sets = pooled.intent().orElseThrow().definition().pooled();
+    Alias alias = new Alias(RecordType.AAAA, 3600, DomainName.of(target));
+    return new Command.Desired(
+        pooled.owner(), pooled.contents(), Intent.of(new Definition(sets, List.of(alias))));
   }
 
   private static Command.Desired entry(Random random) {
     String name = NAMES.get(random.nextInt(NAMES.size()));
     String target = NAMES.get(random.nextInt(NAMES.size())).replace("*", "any");
-    return switch (random.nextInt(10)) {
-      case 0 -> pooled(name, "192.0.2." + random.nextInt(3));
+    return switch (random.nextInt(14)) {
+      case 0, 7, 8 -> pooled(name, "192.0.2." + random.nextInt(3));
+      case 9, 10 -> pooledWithAlias(name, target);
       case 1 -> plain(name, RecordType.CNAME, target);
       case 2, 3 -> plain(name, RecordType.CNAME, "far.invalid.");
       case 4 ->
