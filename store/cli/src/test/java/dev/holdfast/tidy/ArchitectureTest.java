@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.holdfast.format.Legacy;
+import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.testing.CodeRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -206,6 +207,7 @@ class ArchitectureTest {
     assertThatThrownBy(() -> isFreeOfFeatures("dev.holdfast.protocol.write").check(product))
         .hasMessageContainingAll(
             "dev.holdfast.format.Feature",
+            "dev.holdfast.protocol.state.Rules.format()",
             "dev.holdfast.wanted.Pools",
             "dev.holdfast.freeze.Freeze");
   }
@@ -295,7 +297,9 @@ class ArchitectureTest {
         .resideInAPackage(javaPackage)
         .should()
         .onlyDependOnClassesThat(
-            resideInAnyPackage(USED_BY_CORE).and(describe("are not @Legacy", it -> !isLegacy(it))))
+            resideInAnyPackage(USED_BY_CORE)
+                .and(describe("are not @Legacy", it -> !isLegacy(it)))
+                .and(describe("do not hold the format", it -> !it.isEquivalentTo(Rules.class))))
         .because("features belong behind the core's interfaces, such as WriteRules");
   }
 
