@@ -79,7 +79,7 @@ public final class DirectWrites {
 
   /// Writes all of `wanted` under one new generation, or nothing if any part is refused.
   ///
-  /// @param refusals those that the command has found before the write
+  /// @param refusals the refusals that the command has found before the write
   private static LiveWriter.Result writeDirectly(
       State state,
       Map<DomainName, WantedContents> wanted,

@@ -43,7 +43,8 @@ public interface EnactRules {
     /// Ends one attempt.
     void writePostponed(LiveWriter writer, BiConsumer<DomainName, NameState> write);
 
-    /// Whether the attempt must be discarded, and repeated without some of its names.
+    /// Whether the attempt must be discarded, and repeated without some of its names. That happens
+    /// if a written name would hide a wildcard from another new name, which was refused.
     boolean needsRepeat(LiveWriter.Result attempt);
   }
 }

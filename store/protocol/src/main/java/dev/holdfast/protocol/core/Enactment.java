@@ -88,7 +88,8 @@ public final class Enactment {
     return plan.isAtomic() ? Command.Mode.ATOMIC : command.mode();
   }
 
-  /// Passes the selected names of the plan to a [LiveWriter].
+  /// Passes the selected names of the plan to a [LiveWriter]. One attempt is enough, unless
+  /// [EnactRules.Order#needsRepeat] asks for another.
   ///
   /// @param mode replaces that of `command`
   public static LiveWriter.Result write(

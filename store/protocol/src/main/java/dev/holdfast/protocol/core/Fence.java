@@ -12,7 +12,8 @@ public final class Fence {
 
   private Fence() {}
 
-  /// `generation > fence[name]`. A name that has never been written has the floor of its zone.
+  /// `generation > fence[name]`. A name that has never been written has the floor of its zone as
+  /// its fence. The floor keeps old plans out of a zone that was deleted and created again.
   public static boolean passes(long generation, NameState name) {
     return generation > name.generation();
   }

@@ -34,7 +34,7 @@ public final class LiveWriter {
   private int alreadyLive;
 
   /// @param generation the generation under which everything that is written here goes live
-  /// @param rules those for the same state, generation and mode
+  /// @param rules must have been created for the same state, generation and mode
   public LiveWriter(State state, long generation, Command.Mode mode, WriteRules rules) {
     this.state = state;
     this.generation = generation;

@@ -24,11 +24,14 @@
 /// | `answer[name]` | `name.contents()` | the records that DNS returns |
 ///
 /// Here `name` is a [dev.holdfast.zone.NameState], which is the result of looking a name up. What a
-/// zone stores for a name is called its endpoint, and a name's text is called its owner.
+/// zone stores for a name is called its endpoint, and a name's text is called its owner. The
+/// model's `change` is an [dev.holdfast.zone.Edit] for each name, whereas a
+/// [dev.holdfast.endpoint.Change] only records the author, time and reason of a command.
+/// `docs/reference/glossary.md` defines the other terms, such as guard, override and pool.
 ///
 /// ## The steps
 ///
-/// Read the classes in this order:
+/// The classes follow the order of the model:
 ///
 /// | in the model | in Java |
 /// |---|---|
@@ -69,8 +72,9 @@
 /// | Cleanup deletes plan 2. | 3 | No answer changes. |
 ///
 /// Without the fence, A would have replaced the newer address. Only `api` is refused: at a name
-/// that no newer write has reached, plan 2 still goes live, unless it is atomic. A deleted name
-/// keeps its fence, so a late plan cannot bring it back either.
+/// that no newer write has reached, plan 2 still goes live. The exception is an atomic enactment,
+/// which changes all of its names or none. A deleted name keeps its fence, so a late plan cannot
+/// bring it back either.
 ///
 /// ## Cleanup
 ///
@@ -78,6 +82,14 @@
 /// again. [CleanUp] may therefore delete any plan, even the one that is live, and cannot empty a
 /// name. Nor does any step need an earlier plan, so a deleted plan blocks no later one. An enactor
 /// that arrives with a deleted plan is refused by [PlanLookup].
+///
+/// The command does not list the plans to delete. It says how many of the newest sealed plans stay,
+/// and how old an open plan may become. [CleanUp] selects the other plans in the step that deletes
+/// them, and [KeepRules] spares those that somebody still needs, such as a plan that a name waits
+/// for. A deleted plan leaves a small record, and is then called cleaned.
+///
+/// Cleanup also forgets deleted names, which the model keeps for ever. It forgets a name only when
+/// no plan is left that the name's fence would have to stop.
 ///
 /// ## Where the features are
 ///
