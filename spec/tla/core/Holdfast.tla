@@ -99,12 +99,14 @@ Write(generation, change) ==
 
 -----------------------------------------------------------------------------
 (* A planner opens a plan, and may then stall for any time.                *)
+\* Step: A planner opens plan {plan}
 OpenPlan(plan) ==
     /\ Draw(plan) /\ opened' = opened \cup {plan}
     /\ UNCHANGED <<late, head, planVars, nameVars, worldVars>>
 
 (* A planner seals a plan, which it has opened earlier or opens in this    *)
 (* step.  A plan with a commit moves the head.                             *)
+\* Step: A planner seals [isAtomic: atomic] plan {plan} [commit: from commit {commit}] with {change}
 SealPlan(plan, commit, change, isAtomic) ==
     /\ IF plan \in opened THEN UNCHANGED newest ELSE Draw(plan)
     /\ opened' = opened \ {plan} /\ plans' = plans \cup {plan}
@@ -117,12 +119,14 @@ SealPlan(plan, commit, change, isAtomic) ==
     /\ UNCHANGED <<nameVars, worldVars>>
 
 (* A planner offers a commit that needs no plan, which moves the head too. *)
+\* Step: A planner offers commit {commit}
 OfferCommit(commit) ==
     /\ UNCHANGED <<newest, opened, planVars, nameVars, worldVars>>
     /\ Accept(commit)
 
 (* An enactor makes a plan live at some of its names, however old that     *)
 (* plan is.                                                                *)
+\* Step: An enactor enacts plan {plan} at {names}
 EnactPlan(plan, names) ==
     /\ plan \in plans /\ names \subseteq covers[plan] /\ IsWhole(plan, names)
     /\ Write(plan, [name \in names |-> contents[plan][name]])
@@ -131,27 +135,32 @@ EnactPlan(plan, names) ==
 
 (* An operator puts, rolls back or deletes names without a plan.  The      *)
 (* abort of a rollout and the retirement of a name count as such orders.   *)
+\* Step: An operator writes {change} as generation {generation}
 WriteDirectly(generation, change) ==
     /\ Draw(generation) /\ Write(generation, change)
     /\ UNCHANGED <<headVars, planVars, asOf, worldVars>>
 
 (* An operator changes which names may lose their last address.            *)
+\* Step: An operator permits {names} to go empty
 Permit(names) ==
     /\ permitted' = names
     /\ UNCHANGED <<newest, headVars, planVars, nameVars, down>>
 
 (* A backend fails or recovers, and the planners report that.              *)
+\* Step: Health checks find {failing} down
 ReportHealth(failing) ==
     /\ down' = failing
     /\ UNCHANGED <<newest, headVars, planVars, nameVars, permitted>>
 
 (* The store selects the answers again.  That is a failover, and leaves    *)
 (* the fences as they are.                                                 *)
+\* Step: The store selects the answers again
 Refresh ==
     /\ UNCHANGED <<newest, headVars, planVars, fence, wanted, asOf, worldVars>>
     /\ SelectAnswers
 
 (* Cleanup deletes some plans.  They may be open, waiting or live.         *)
+\* Step: Cleanup deletes plan {doomed}
 CleanUp(doomed) ==
     /\ doomed \subseteq opened \cup plans
     /\ opened' = opened \ doomed /\ late' = late \ doomed
@@ -188,6 +197,9 @@ OperatorStep ==
 Next == AutomaticStep \/ OperatorStep
 
 Spec == Init /\ [][Next]_vars
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers == answer
 
 -----------------------------------------------------------------------------
 (* The promises.  They speak of what DNS and the API show, and use no      *)

@@ -31,6 +31,7 @@ WriteAndForget(generation, change) ==
 
 (* An enactor writes the contents of an older plan under the generation of *)
 (* its own plan.                                                           *)
+\* Step: An enactor enacts plan {plan} at {names}
 EnactOldContents(plan, names) ==
     /\ plan \in plans /\ names \subseteq covers[plan]
     /\ \E source \in plans :
@@ -64,6 +65,7 @@ IsNewAfterNewestPlan(generation) == generation > newest /\ newest \in {0} \cup o
 
 (* An enactor enacts its plan.  If the fence refuses that plan, the        *)
 (* enactor writes it under a new generation.                               *)
+\* Step: An enactor writes plan {plan} at {names}
 EnactOrRetry(plan, names) ==
     /\ plan \in plans /\ names \subseteq covers[plan] /\ IsWhole(plan, names)
     /\ LET change == [name \in names |-> contents[plan][name]] IN
@@ -73,6 +75,7 @@ EnactOrRetry(plan, names) ==
     /\ UNCHANGED <<headVars, planVars, asOf, worldVars>>
 
 (* A planner seals a plan, and so permits what that plan would empty.      *)
+\* Step: A planner seals [isAtomic: atomic] plan {plan} [commit: from commit {commit}] with {change}
 SealAndPermit(plan, commit, change, isAtomic) ==
     /\ IF plan \in opened THEN UNCHANGED newest ELSE Draw(plan)
     /\ opened' = opened \ {plan} /\ plans' = plans \cup {plan}
@@ -95,8 +98,10 @@ DeletePlans(doomed) ==
     /\ UNCHANGED <<newest, head, nameVars, worldVars>>
 
 (* Cleanup deletes some plans, and forgets which of the others are late.   *)
+\* Step: Cleanup deletes plan {doomed}
 CleanUpAndForgetLate(doomed) == DeletePlans(doomed) /\ late' = {} /\ atomic' = atomic \ doomed
 
 (* Cleanup deletes some plans, and forgets which of the others are atomic. *)
+\* Step: Cleanup deletes plan {doomed}
 CleanUpAndForgetAtomic(doomed) == DeletePlans(doomed) /\ late' = late \ doomed /\ atomic' = {}
 =============================================================================

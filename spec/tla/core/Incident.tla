@@ -56,6 +56,7 @@ WalksOn(n, e) ==
 
 -----------------------------------------------------------------------------
 (* The planner proposes a new plan.                                        *)
+\* Step: The planner proposes plan {newest'}
 Propose ==
     /\ newest < MaxPlan
     /\ newest' = newest + 1
@@ -65,6 +66,7 @@ Propose ==
 (* An enactor checks that the newest plan is newer than the active ones,   *)
 (* and starts a pass.  The check is true at this moment, and is not        *)
 (* repeated.                                                               *)
+\* Step: {n} starts a pass with plan {newest}
 StartPass(n) ==
     /\ enactors[n] = Idle
     /\ \A e \in Endpoints : active[e] <= newest
@@ -82,6 +84,7 @@ MayWrite(n, e) == Compares = "in the write" => enactors[n].plan > active[e]
 RecordPoints(e) == RollbackRecord => ~Empty(e)
 
 (* An enactor makes its plan active at one name.                           *)
+\* Step: {n} installs plan {enactors[n].plan} at {e}
 Install(n, e) ==
     /\ HasLock(n, e)
     /\ MayWrite(n, e)
@@ -94,6 +97,7 @@ Install(n, e) ==
 
 (* An enactor skips a name that already has its plan or a newer one.  This *)
 (* happens only if generations are compared in the write.                  *)
+\* Step: {n} skips {e}, which has plan {active[e]}
 Skip(n, e) ==
     /\ HasLock(n, e)
     /\ ~MayWrite(n, e)
@@ -103,6 +107,7 @@ Skip(n, e) ==
 (* A write is rejected, because its rollback record would point at a       *)
 (* deleted plan.  The whole batch fails, and the enactor gives up its      *)
 (* pass.                                                                   *)
+\* Step: {n} fails to install plan {enactors[n].plan} at {e}
 Reject(n, e) ==
     /\ HasLock(n, e)
     /\ MayWrite(n, e)
@@ -112,6 +117,7 @@ Reject(n, e) ==
     /\ UNCHANGED <<newest, plans, active, highest>>
 
 (* An enactor finds that its own plan was deleted, and gives up its pass.  *)
+\* Step: {n} finds plan {enactors[n].plan} deleted
 PlanGone(n) ==
     /\ enactors[n].doing = "walking"
     /\ enactors[n].plan \notin plans
@@ -119,6 +125,7 @@ PlanGone(n) ==
     /\ UNCHANGED <<newest, plans, active, highest, rejected>>
 
 (* An enactor crashes and starts again.                                    *)
+\* Step: {n} crashes
 Crash(n) ==
     /\ enactors[n] # Idle
     /\ Turns(n, Idle)
@@ -131,6 +138,7 @@ Live      == {active[e] : e \in Endpoints}
 Spared == IF CleanUpSpares = "nothing" THEN {} ELSE Live
 
 (* An enactor has finished its pass, and chooses the old plans to delete.  *)
+\* Step: {n} looks for old plans
 ChooseOldPlans(n) ==
     /\ enactors[n].doing = "walked"
     /\ LET doomed == Old(enactors[n].plan) \ Spared
@@ -140,6 +148,7 @@ ChooseOldPlans(n) ==
 (* An enactor deletes an old plan, together with its records.  With "live  *)
 (* in one step", it checks again in the same step that the plan is not     *)
 (* active.                                                                 *)
+\* Step: {n} deletes plan {p}
 DeletePlan(n, p) ==
     /\ enactors[n].doing = "deleting"
     /\ p \in enactors[n].doomed
@@ -211,4 +220,8 @@ EmptyForEver == [][\A e \in Endpoints : Empty(e) => Empty(e)']_vars
 
 (* An empty name must get records again in the end.                        *)
 Recovers == \A e \in Endpoints : Empty(e) ~> ~Empty(e)
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers ==
+    [e \in Endpoints |-> IF active[e] = 0 \/ Empty(e) THEN {} ELSE <<"records of plan", active[e]>>]
 =============================================================================

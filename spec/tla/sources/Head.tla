@@ -63,6 +63,7 @@ Targets(entries) == IF "mx" \in Named(entries) THEN {<<"a", "b">>[entries["mx"]]
 
 (* Somebody pushes a commit. All commits come before all other steps. That *)
 (* loses no run, because a clone may be at any commit at any time.         *)
+\* Step: Somebody pushes a commit with the versions {files}
 Commit(files) ==
     /\ Len(repo) < Commits
     /\ files \in {Files(kind) : kind \in IF Len(repo) = 1 THEN Second ELSE Later}
@@ -183,6 +184,7 @@ SendsPlanAtOnce(c, omitted) == MayDisturb(Omission(omitted)) /\ HasWork(c, omitt
 
 (* A planner compares its clone with the store, and the store accepts the  *)
 (* result.                                                                 *)
+\* Step: A planner submits commit {c} [omitted: without {omitted}]
 PlanAtOnce(c, omitted) ==
     /\ Disturb(Omission(omitted)) /\ HasWork(c, omitted) = TRUE
     /\ Draw(Idle, c, omitted)
@@ -190,6 +192,7 @@ PlanAtOnce(c, omitted) ==
 
 (* A planner with the last commit opens a plan, and stalls before it reads *)
 (* the head.                                                               *)
+\* Step: Planner {p} opens a plan, and stalls
 OpenPlan(p) ==
     /\ work[p] = Idle /\ Disturb({"open early"})
     /\ generation' = generation + 1
@@ -198,6 +201,7 @@ OpenPlan(p) ==
 
 (* A planner reads the head, compares its clone with the store, and        *)
 (* stalls.                                                                 *)
+\* Step: Planner {p} compares commit {c} with the store
 Compare(p, c) ==
     /\ work[p].commit = 0 /\ c >= head.commit
     /\ IF work[p] = Idle THEN Disturb({"stall"}) /\ HasWork(c, {}) = TRUE
@@ -210,6 +214,7 @@ SendsSealPlan(p)      == DOMAIN work[p].edits # {}
 SendsOfferVersions(p) == DOMAIN work[p].edits = {} /\ work[p].commit # 0
 
 (* A stalled planner seals its plan.                                       *)
+\* Step: Planner {p} seals its plan
 SealPlan(p) == SendsSealPlan(p) /\ Move(work[p], {p}) /\ UNCHANGED <<generation, disturbed>>
 
 (* A stalled planner offers a commit that needs no plan.                   *)
@@ -221,6 +226,7 @@ OfferVersions(p) ==
 
 (* An enactor makes a waiting plan live at one name. It may take any of    *)
 (* these plans, and a guard may hold the name for any time.                *)
+\* Step: An enactor enacts the plan of commit {asOf'[n]} at {n}
 EnactPlan(k, n) ==
     /\ k <= Cardinality(Waiting(n))
     /\ LET plan  == Newest(k, Waiting(n))
@@ -291,6 +297,7 @@ AbandonPlan(k) ==
 
 (* A manual write overtakes the plans of a name, and leaves its entry as   *)
 (* it is. An example is a TXT record that is put and deleted again.        *)
+\* Step: A manual write overtakes the plans of {n}
 Overtake(n) ==
     /\ Disturb({"overtake"}) /\ n \notin RolledBack \cup head.due
     /\ Waiting(n) # {} \/ \E p \in Planners : n \in DOMAIN work[p].edits
@@ -301,6 +308,7 @@ Overtake(n) ==
 (* An operator undoes the last edit of a name that all commits have, or    *)
 (* that has left the files. Reconcile.tla has the other manual changes of  *)
 (* names that leave the files, or for which a plan waits.                  *)
+\* Step: An operator rolls {n} back
 RollBack(n) ==
     /\ Disturb({IF n \in head.marks THEN "roll back marked" ELSE "roll back"})
     /\ live[n].before # Absent /\ Waiting(n) = {}
@@ -309,6 +317,7 @@ RollBack(n) ==
     /\ DoubtIf(n \in head.names)
 
 (* An operator gives a name back to the files after a rollback.            *)
+\* Step: An operator gives {n} back to the files
 GiveBack(n) ==
     /\ n \in RolledBack
     /\ live' = [live EXCEPT ![n].undone = Absent]
@@ -322,6 +331,7 @@ SendsDelete(n) ==
 (* A script deletes a name under the permission to retire names. It does   *)
 (* not try that at a name which is about to return to the files, because   *)
 (* that would be a manual change of Reconcile.tla.                         *)
+\* Step: A script deletes {n}
 Delete(n) ==
     /\ SendsDelete(n) = TRUE /\ Disturb({"delete"})
     /\ FilesKeepName => n \notin head.names \cup Shared
@@ -474,4 +484,10 @@ Compared ==
      theirs  |-> theirs,
      head    |-> IF head.exists THEN head ELSE [exists |-> FALSE],
      isWhollyLive |-> IsWhollyLive]
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers ==
+    [n \in Names |->
+        IF live[n].entry # Absent THEN <<"records of version", live[n].entry>>
+        ELSE IF "*" \in Names /\ live["*"].entry # Absent THEN "records of the wildcard" ELSE {}]
 =============================================================================

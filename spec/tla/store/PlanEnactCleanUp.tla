@@ -43,6 +43,7 @@ OpenPlan ==
 
 (* A planner adds some names to its plan.  A planner that is wrong gives   *)
 (* them no address.                                                        *)
+\* Step: A planner adds {es} to plan {g}
 StageRecordSets(g, es) ==
     /\ \E c \in IF g \in WrongPlans THEN {g, NoAddress} ELSE {g} :
           Store!StageRecordSets(g, [e \in es |-> c])
@@ -55,6 +56,7 @@ SealPlan(g) == Store!SealPlan(g) /\ Witness({}) /\ UNCHANGED enactors
 
 (* An enactor picks a plan, and notes the names at which it is newer.      *)
 (* This list can be out of date by the time the enactor writes.            *)
+\* Step: {n} picks plan {g}
 ReadPlans(n, g) ==
     /\ enactors[n] = Idle
     /\ IsWanted(g)
@@ -72,6 +74,7 @@ WalksOn(n, slice) ==
 
 (* An enactor sends one slice of its plan, and the store makes it live     *)
 (* where it is newer.  Any other step may happen between two slices.       *)
+\* Step: {n} enacts plan {enactors[n].plan} at {slice}
 EnactPlan(n, slice) ==
     /\ MayEnact(n, slice)
     /\ Store!EnactPlan(enactors[n].plan, slice, "independent")
@@ -79,6 +82,7 @@ EnactPlan(n, slice) ==
     /\ Witness({})
 
 (* An enactor sends one slice of its plan, and the store refuses it.       *)
+\* Step: The store refuses plan {enactors[n].plan} of {n} at {slice}
 EnactPlanRefused(n, slice) ==
     /\ MayEnact(n, slice)
     /\ \/ ~Store!Enactable(enactors[n].plan)
@@ -89,6 +93,7 @@ EnactPlanRefused(n, slice) ==
 (* An enactor compares the generations itself, and finds that its plan is  *)
 (* newer.  This action and the next one occur only in the models that      *)
 (* switch off the rule "one step".                                         *)
+\* Step: {n} finds plan {enactors[n].plan} newer at {e}
 Compare(n, e) ==
     /\ MayEnact(n, {e})
     /\ enactors[n].plan > LiveGeneration(e)
@@ -96,6 +101,7 @@ Compare(n, e) ==
     /\ OnlyTheEnactors
 
 (* The enactor writes its plan without comparing the generations again.    *)
+\* Step: {n} writes plan {enactors[n].plan} at {enactors[n].endpoint}
 WriteUnasked(n) ==
     /\ enactors[n].doing = "writing"
     /\ Store!EnactPlan(enactors[n].plan, {enactors[n].endpoint}, "independent")
@@ -105,6 +111,7 @@ WriteUnasked(n) ==
 (* An enactor decides to request a cleanup.  The request carries only the  *)
 (* policy, and the store chooses the plans when the request arrives.       *)
 (* Without the rule "decide in store", it carries a list of plans.         *)
+\* Step: {n} requests a cleanup
 DecideCleanUp(n, keep) ==
     /\ enactors[n] = Idle
     /\ Store!Deletable(keep, 0) # {}
@@ -113,6 +120,7 @@ DecideCleanUp(n, keep) ==
     /\ OnlyTheEnactors
 
 (* The request for a cleanup arrives, and the store deletes plans.         *)
+\* Step: The store cleans up for {n}
 CleanUp(n) ==
     /\ enactors[n].doing \in {"cleaning by policy", "cleaning by list"}
     /\ LET doomed == IF DecideInStore THEN Store!Deletable(enactors[n].keep, 0)
@@ -122,12 +130,14 @@ CleanUp(n) ==
     /\ Witness({})
 
 (* An enactor crashes, and forgets what it was doing.                      *)
+\* Step: {n} crashes
 Crash(n) ==
     /\ enactors[n].doing \notin {"idle", "down"}
     /\ Turns(n, Down)
     /\ OnlyTheEnactors
 
 (* An enactor starts again.                                                *)
+\* Step: {n} starts again
 Restart(n) ==
     /\ enactors[n] = Down
     /\ Turns(n, Idle)

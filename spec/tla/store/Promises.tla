@@ -97,4 +97,8 @@ World == INSTANCE Answers WITH answers <- Seen
 (* Every change that DNS clients see must be a step of Answers, which      *)
 (* combines promises 1 and 2.                                              *)
 RefinesAnswers == World!Spec
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers ==
+    [e \in Endpoints |-> IF Answer(e) = NoAddress THEN {} ELSE <<"records of generation", Answer(e)>>]
 =============================================================================

@@ -78,6 +78,7 @@ HasRoomForSealed == Cardinality(Sealed) < SealedLimit \/ Surplus # {}
 (* A planner opens a plan and gets the next generation.  It does this      *)
 (* before it reads its sources, so the plan of a slow planner has an old   *)
 (* generation.                                                             *)
+\* Step: A planner opens plan {lastGeneration'}
 OpenPlan ==
     /\ CanDraw
     /\ HasRoomForOpen
@@ -103,6 +104,7 @@ PlanGoesIdle(g) ==
     /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A planner seals its plan, which can then be enacted.                    *)
+\* Step: A planner seals plan {g}
 SealPlan(g) ==
     /\ g \in Open
     /\ Covers(g) # {}
@@ -244,6 +246,7 @@ UseForPlan(g, es, named, lifted) ==
 
 (* An enactor makes a sealed plan live at some of its names.  The store    *)
 (* compares the generations and writes in this one step.                   *)
+\* Step: An enactor enacts plan {g} at {es}
 EnactPlan(g, es, mode) ==
     /\ EnactLifting(g, es, mode, LiftedFor(g))
     /\ UseForPlan(g, es, {}, {})
@@ -282,6 +285,7 @@ RollBackLifting(e, to, lifted) ==
 
 (* An operator rolls a name back to an earlier content, under a new        *)
 (* generation.                                                             *)
+\* Step: An operator rolls {e} back to generation {to}
 RollBack(e, to) ==
     /\ RollBackLifting(e, to, {})
     /\ UNCHANGED <<freezeVars, overrides>>
@@ -295,6 +299,7 @@ RollBackAndFreeze(e, to) ==
 
 (* A client writes a name directly, under a new generation.  This has the  *)
 (* effect of opening, sealing and enacting a plan in one step.             *)
+\* Step: A client puts records at {e} as generation {lastGeneration'}
 PutRecordSets(e) ==
     /\ CanDraw
     /\ zone.exists
@@ -320,6 +325,7 @@ MakeEmpty(e) ==
 
 (* An operator retires a name on purpose.  This action assumes that the    *)
 (* necessary override was granted.                                         *)
+\* Step: An operator deletes {e}
 DeleteRecordSets(e) ==
     /\ MakeEmpty(e)
     /\ UNCHANGED overrides
@@ -369,6 +375,7 @@ ForgetDeleted(es) ==
     /\ UNCHANGED <<lastGeneration, plans, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A client gives up one plan, which may be open or sealed.                *)
+\* Step: A client abandons plan {g}
 AbandonPlan(g) ==
     /\ g \in Open \cup Sealed
     /\ SpareClaimed => g \notin Claimed
@@ -420,6 +427,7 @@ ForgetTarget(t) ==
 
 (* An operator freezes names, the zone or the store.  That replaces the    *)
 (* freeze of a rollback.                                                   *)
+\* Step: An operator freezes {subjects}
 Freeze(subjects) ==
     /\ subjects \cap frozen \subseteq frozenByUndo
     /\ frozen' = frozen \cup subjects
@@ -427,6 +435,7 @@ Freeze(subjects) ==
     /\ UNCHANGED <<liveVars, rejections, limitVars, leaveVars, outerVars>>
 
 (* An operator ends a freeze.                                              *)
+\* Step: An operator unfreezes {subjects}
 Unfreeze(subjects) ==
     /\ subjects \subseteq frozen
     /\ frozen' = frozen \ subjects

@@ -45,6 +45,7 @@ SealPlan(g) == Store!SealPlan(g) /\ UNCHANGED targetVars
 
 (* An enactor picks a plan that the target lacks.  What it has read from   *)
 (* the store can be out of date by the time it pushes.                     *)
+\* Step: {n} picks plan {g}
 TakePlan(n, g) ==
     /\ enactors[n] = Idle
     /\ IsDue(g)
@@ -58,6 +59,7 @@ At(n, e) ==
 (* An enactor reads the marker, and sends an update that is valid only for *)
 (* that marker.  It does so if the marker has an older generation for e,   *)
 (* or if the marker does not show generations at all.                      *)
+\* Step: {n} sends an update of {e} to the provider
 Push(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders => Marker[e] < enactors[n].plan
@@ -66,6 +68,7 @@ Push(n, e) ==
     /\ UNCHANGED <<storeVars, target, mostHeld>>
 
 (* An enactor finds a newer generation in the marker, and skips the name.  *)
+\* Step: {n} finds a newer generation at {e}
 FindsNewer(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders /\ Marker[e] > enactors[n].plan
@@ -96,12 +99,14 @@ Tell(n) ==
     /\ UNCHANGED <<storeVars, target, mostHeld>>
 
 (* An enactor crashes, and forgets what it was doing.                      *)
+\* Step: {n} crashes
 Crash(n) ==
     /\ Works(n)
     /\ Turns(n, Down)
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
 (* An enactor starts again.                                                *)
+\* Step: {n} starts again
 Restart(n) ==
     /\ enactors[n] = Down
     /\ Turns(n, Idle)

@@ -114,4 +114,10 @@ TargetWorld == INSTANCE Answers WITH answers <- SeenAtTarget
 (* Answers.  Unlike in the store, nobody has the permission to empty a     *)
 (* name there.                                                             *)
 TargetRefinesAnswers == TargetWorld!Spec
+
+(* What the external provider answers, for the picture of a                *)
+(* counterexample.                                                         *)
+DnsAnswers ==
+    [e \in Endpoints |->
+        IF target[e].content = NoAddress THEN {} ELSE <<"provider's records of plan", target[e].content>>]
 =============================================================================

@@ -136,4 +136,7 @@ SendsRefresh                    == TRUE
 SendsEnactPlan                  == ~hasText
 SendsPut(values, ttl, isStatic) == MayAct
 SendsRollBack                   == MayAct
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers == [www |-> answer]
 =============================================================================

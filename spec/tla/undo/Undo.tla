@@ -142,6 +142,7 @@ Edited(c) == If(c > 1, Differing(Repo[c - 1], Repo[c]))
 (* Somebody pushes the next commit, and the planner seals its plan.  By    *)
 (* committing a value anew after a plan has made its correction live, a    *)
 (* person lets that value go live.                                         *)
+\* Step: Commit {c} has {entry}, and the planner seals its plan
 Commit(c, entry) ==
     /\ c = commit + 1 /\ entry = Repo[c]
     /\ entry \in Range(SubSeq(Repo, 1, commit)) =>
@@ -152,6 +153,7 @@ Commit(c, entry) ==
     /\ UNCHANGED acts
 
 (* The planner plans the names again that differ from its files.           *)
+\* Step: The planner seals a plan for {names}
 Plan(names) ==
     /\ \E n \in names : NeedsPlan(Repo[commit], n)
     /\ names = {n \in Names : NeedsPlan(Repo[commit], n) \/ Differs(Repo[commit], n)}
@@ -170,6 +172,7 @@ Accepts(p, n) ==
 
 (* An enactor makes a plan live at one name.  Another value from a newer   *)
 (* plan ends a rejection.                                                  *)
+\* Step: An enactor enacts plan {p} at {n}
 EnactPlan(p, n) ==
     /\ Accepts(p, n) = TRUE
     /\ \E wanted \in {Allowed(p, n)} :
@@ -349,6 +352,7 @@ InFiles(values) == {set \in Names \X Types : <<set[1], set[2], Repo[commit][set[
 
 (* An operator rolls a plan back.  That may also overrule the earlier      *)
 (* commits whose values the plan carries.                                  *)
+\* Step: An operator rolls plan {p} back
 RollBackPlan(p) ==
     /\ Act("roll back plan") /\ p \in DOMAIN plans
     /\ \E first \in {First(p)} : \E earlier \in {TLCEval([n \in Names |-> Restored(first, p, n)])} :
@@ -367,6 +371,7 @@ MaySingleOut(n) == n = "a" \/ acts = <<"put TXT">>
 (* An operator undoes the last edit of a name, or of one of its record     *)
 (* sets.  During a rollout, that also means the names that wait for the    *)
 (* same value.                                                             *)
+\* Step: An operator rolls back {types} at {n}
 RollBackName(n, types) ==
     /\ Act(KindOf(types)) /\ MaySingleOut(n) /\ EditsOf(n, types) # <<>>
     /\ LET edit    == EditsOf(n, types)[1]
@@ -397,6 +402,7 @@ ResumeRollOut ==
     /\ UNCHANGED <<commit, plans, live, rejected, frozen, acts>>
 
 (* An operator gives a name back to the files.                             *)
+\* Step: An operator gives {n} back to the files
 GiveBack(n) ==
     /\ Act("give back") /\ \E t \in Types : <<n, t>> \in asked.overruled
     /\ live' = [live EXCEPT ![n].mark = NoMark]
@@ -415,6 +421,7 @@ GiveBackPlan(p) ==
 
 (* An operator puts a record set.  Reconcile.tla has the puts that come    *)
 (* before the planner has planned its files.                               *)
+\* Step: An operator puts the {t} record of {n}
 Put(n, t) ==
     /\ Act(IF t = "A" THEN "put A" ELSE "put TXT") /\ Has(n)[t] # "put" /\ ~NeedsPlan(Repo[commit], n)
     /\ LET wanted == [Has(n) EXCEPT ![t] = "put"]
@@ -531,4 +538,7 @@ Compared ==
 SendsEnactPlan(p, n)        == p \in Waiting(n)
 SendsRollBackPlan(p)        == MayAct("roll back plan") /\ p \in DOMAIN plans
 SendsRollBackName(n, types) == MayAct(KindOf(types)) /\ MaySingleOut(n)
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers == [n \in Names |-> live[n].wanted]
 =============================================================================

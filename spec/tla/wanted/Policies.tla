@@ -302,4 +302,7 @@ Compared == [wanted |-> wanted, answer |-> answer, weights |-> weights, exists |
 
 SendsEnactPlan(definition) == MayEdit(definition)
 SendsRefresh               == TRUE
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers == [www |-> Served]
 =============================================================================

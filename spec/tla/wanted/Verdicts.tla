@@ -162,6 +162,7 @@ NeedsReport(p) ==
 
 (* A planner reports what the store lacks, or renews its report.  After a  *)
 (* restart, the results of its last run stay until it has new ones.        *)
+\* Step: Planner {p} reports to the store
 Report(p) ==
     /\ p \in Active /\ NeedsReport(p) = TRUE
     /\ \E sent \in {TLCEval(Only(results[p], Unsent(p)))} :
@@ -236,12 +237,15 @@ Becomes(p, next, kept) ==
     /\ UNCHANGED <<dead, capacity, blind, excluded, storeVars, missed, knownDead>>
 
 (* A planner is paused, and keeps its results.                             *)
+\* Step: Planner {p} is paused
 Pause(p) == Disturb /\ status[p] = "running" /\ Becomes(p, "paused", results[p])
 
 (* A planner stops, and loses its results.                                 *)
+\* Step: Planner {p} stops
 Stop(p) == Disturb /\ status[p] = "running" /\ Becomes(p, "stopped", <<>>)
 
 (* A planner wakes up or starts.  One that never does is gone.             *)
+\* Step: Planner {p} goes on
 Continue(p) == status[p] # "running" /\ Becomes(p, "running", results[p]) /\ UNCHANGED disturbed
 
 (* An operator limits a planner to other networks.                         *)
@@ -418,4 +422,7 @@ Compared ==
 
 SendsEnactPlan == schedules = {1, 2}
 SendsForget    == Unused = {} /\ schedules = {2}
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers == [www |-> answer]
 =============================================================================

@@ -350,6 +350,7 @@ NeedsPlan(n) ==
 (* The planner seals a plan.  It has all names that differ from the files, *)
 (* even those that wait for an earlier plan, so that the guard judges one  *)
 (* version as a whole.                                                     *)
+\* Step: The planner seals a plan for {names}
 Plan(names) ==
     /\ \E n \in names : NeedsPlan(n)
     /\ names = {n \in Own : NeedsPlan(n) \/ (VersionIsOnePlan /\ Differs(n))}
@@ -376,6 +377,7 @@ Accepted(p, slice) ==
            \cup If(~IsTooBroad(p) /\ Fits(Cardinality(counting)), WithinStage(p, open \cap counting)))
 
 (* An enactor writes a slice of a plan, however old that plan is.          *)
+\* Step: An enactor enacts plan {p} at {slice}
 EnactPlan(p, slice) ==
     /\ p \in DOMAIN plans
     /\ \E names \in {Accepted(p, slice)} \ {{}} :
@@ -397,6 +399,7 @@ EnactPlan(p, slice) ==
 
 (* The leader lets the answer of a name follow the facts.  The fence       *)
 (* stays, and neither the budget nor a stage is involved.                  *)
+\* Step: The store selects the answer of {n} again
 Refresh(n) ==
     /\ IsDue(n)
     /\ Store(n :> [Refreshed(live, n, facts) EXCEPT
@@ -413,6 +416,7 @@ AwaitsCheck(a) == a \in Unchecked(facts) /\ a \notin Members("static") /\ IsToBe
 
 (* A planner finds an unchecked backend up, or confirms a stale health     *)
 (* state.                                                                  *)
+\* Step: A planner finds backend {a} {facts'.health[a]}
 Check(a) ==
     /\ AwaitsCheck(a)
     /\ facts' = [facts EXCEPT !.health[a] = IF @ = "down" THEN @ ELSE "up", !.old = @ \ {a}]
@@ -466,6 +470,7 @@ Disturb    == MayDisturb /\ disturbed' = disturbed + 1
 
 (* Somebody edits the plan files.  The first edit must be refused if it    *)
 (* has more than the zone's share of names.                                *)
+\* Step: An operator edits {names} in the files to {value}
 EditFiles(names, value) ==
     /\ Disturb
     /\ files' = [n \in names |-> IF value \in {"text 2", "kept"} THEN [files[n] EXCEPT !.TXT = value]
@@ -476,6 +481,7 @@ EditFiles(names, value) ==
     /\ UNCHANGED <<facts, now, frozen, storeVars>>
 
 (* The planner reports that a backend has failed or recovered.             *)
+\* Step: A planner finds backend {a} {facts'.health[a]}
 ChangeHealth(a) ==
     /\ Disturb /\ IsToBeChecked(a)
     /\ facts' = [facts EXCEPT !.health[a] = IF @ = "down" THEN "up" ELSE "down", !.old = @ \ {a}]
@@ -484,6 +490,7 @@ ChangeHealth(a) ==
 
 (* The last report on a backend expires, so its health state becomes       *)
 (* stale.                                                                  *)
+\* Step: The report on backend {a} expires
 ReportExpires(a) ==
     /\ Disturb /\ a \notin Unchecked(facts)
     /\ facts' = IF VerdictsStay THEN [facts EXCEPT !.old = @ \cup {a}]
@@ -500,6 +507,7 @@ SetDrain(a, strength) ==
     /\ UNCHANGED <<files, now, frozen, storeVars>>
 
 (* An operator puts a static record set.                                   *)
+\* Step: An operator puts a static {type} record at {n}
 Put(n, type) ==
     /\ Disturb /\ live[n].wanted[type] # "static" /\ Fits(1)
     /\ \E wanted \in {[live[n].wanted EXCEPT ![type] = "static"]} :
@@ -512,6 +520,7 @@ Put(n, type) ==
 
 (* An operator gives a name back to the planner.  A value that was         *)
 (* rejected begins at the first stage.                                     *)
+\* Step: An operator gives {n} back to the planner
 GiveBack(n) ==
     /\ Disturb /\ live[n].mark # NoMark
     /\ live' = IF GiveBackEndsMark THEN [live EXCEPT ![n].mark = NoMark, ![n].rejected = {}] ELSE live
@@ -553,6 +562,7 @@ UndoOf(p, n) ==
          isUndo   |-> TRUE]
 
 (* An operator rolls a plan back.                                          *)
+\* Step: An operator rolls plan {p} back
 RollBack(p) ==
     /\ Disturb /\ p \in DOMAIN plans /\ IsPlain(p) = TRUE
     /\ \E changed \in {{n \in Own : Undone(p, n) # Done(p, n)}} :
@@ -586,6 +596,7 @@ SwitchFreeze(n) ==
 
 (* Cleanup or an operator deletes a plan, which may be live or still       *)
 (* wait.                                                                   *)
+\* Step: Cleanup deletes plan {p}
 DeletePlan(p) ==
     /\ Disturb /\ p \in DOMAIN plans /\ plans[p].entries # <<>>
     /\ plans' = [plans EXCEPT ![p].entries = <<>>]
@@ -930,4 +941,7 @@ SendsPassGate            == rollOut.phase = "running"
 SendsPut(n, type)        == MayDisturb /\ live[n].wanted[type] # "static"
 SendsRollBack(p)         == MayDisturb /\ p \in DOMAIN plans /\ IsPlain(p)
 SendsGiveBack(n)         == MayDisturb
+
+(* What DNS answers, for the picture of a counterexample.                  *)
+DnsAnswers == [n \in Names |-> Served(n)]
 =============================================================================

@@ -18,6 +18,8 @@ public final class Sources {
   private static final Pattern COMMENT_LINE =
       Pattern.compile("\\(\\*+(.*?)\\*+\\)\\s*|\\\\\\*(.*)");
 
+  private static final String STEP = "Step: ";
+
   private Sources() {}
 
   /// The first line of a configuration's comment: one sentence that says what it shows.
@@ -40,10 +42,10 @@ public final class Sources {
 
   /// The comment above a definition in `module` or a related module; empty if there is none.
   static String comment(String module, String definition) {
-    return comment(ModuleFamily.of(module), definition);
+    return prose(comment(ModuleFamily.of(module), definition));
   }
 
-  private static String comment(Optional<ModuleFamily> modules, String definition) {
+  private static List<String> comment(Optional<ModuleFamily> modules, String definition) {
     Pattern defined = Pattern.compile(Pattern.quote(definition) + "(?:\\(.*\\))? +==.*");
     return modules.stream()
         .flatMap(family -> family.sources().values().stream())
@@ -54,14 +56,28 @@ public final class Sources {
                 .mapToObj(i -> commentAbove(lines, i)))
         .filter(comment -> !comment.isEmpty())
         .findFirst()
-        .orElse("");
+        .orElse(List.of());
   }
 
-  /// The comment above a definition of a model. An action without one that only wraps the action of
-  /// another module has the comment of that action, which has the same name.
+  /// The comment above a definition of a model, without the line of [#stepTemplate].
   public static String comment(Model model, Definition definition) {
+    return prose(commentLines(model, definition));
+  }
+
+  /// The rest of the line `\* Step: ...` in the comment above an action.
+  public static Optional<String> stepTemplate(Model model, Definition action) {
+    return commentLines(model, action).stream()
+        .filter(line -> line.startsWith(STEP))
+        .map(line -> line.substring(STEP.length()))
+        .findFirst();
+  }
+
+  /// An action without a comment that only wraps the action of another module has the comment of
+  /// that action, which has the same name.
+  private static List<String> commentLines(Model model, Definition definition) {
     List<String> lines = lines(model, definition.module());
-    String own = lines.isEmpty() ? "" : commentAbove(lines, definition.firstLine() - 1);
+    List<String> own =
+        lines.isEmpty() ? List.of() : commentAbove(lines, definition.firstLine() - 1);
     return own.isEmpty() ? comment(model.family(), definition.name()) : own;
   }
 
@@ -77,15 +93,22 @@ public final class Sources {
     return model.source(module).orElse("").lines().toList();
   }
 
-  private static String commentAbove(List<String> lines, int index) {
+  private static List<String> commentAbove(List<String> lines, int index) {
     Deque<String> comment = new ArrayDeque<>();
     for (String line : lines.subList(0, index).reversed()) {
       Matcher text = COMMENT_LINE.matcher(line);
       if (!text.matches()) {
         break;
       }
-      comment.addFirst(Objects.requireNonNullElse(text.group(1), text.group(2)));
+      comment.addFirst(Objects.requireNonNullElse(text.group(1), text.group(2)).strip());
     }
-    return String.join(" ", comment).replaceAll("\\s+", " ").strip();
+    return comment.stream().filter(line -> !line.isEmpty()).toList();
+  }
+
+  private static String prose(List<String> comment) {
+    return comment.stream()
+        .filter(line -> !line.startsWith(STEP))
+        .collect(Collectors.joining(" "))
+        .replaceAll("\\s+", " ");
   }
 }

@@ -13,7 +13,7 @@ import tlc2.tool.TLCState;
 import tlc2.util.Vect;
 
 /// Prints an [Explanation] for each step of the counterexample that TLC has just printed, and for
-/// each property that it breaks.
+/// each property that it breaks. It also prints the [DnsAnswers] of each state.
 public final class Replay {
 
   private Replay() {}
@@ -33,19 +33,25 @@ public final class Replay {
     ITool tool = evaluator.get();
     for (int i = 0; i < behaviour.steps(); i++) {
       Transition step = behaviour.at(i);
-      print(Integer.toString(i + 1), () -> TakenAction.find(tool, step));
+      explain(Integer.toString(i + 1), () -> TakenAction.find(tool, step));
     }
+    IntStream.rangeClosed(0, behaviour.last())
+        .forEach(i -> print("the answers", () -> DnsAnswers.line(tool, behaviour, i)));
     for (String name : names(tool.getModelConfig().getInvariants())) {
-      print(name, () -> Witness.find(tool, name, behaviour, behaviour.last()));
+      explain(name, () -> Witness.find(tool, name, behaviour, behaviour.last()));
     }
     for (String name : names(tool.getModelConfig().getProperties())) {
-      print(name, () -> Witness.find(tool, name, behaviour, 0));
+      explain(name, () -> Witness.find(tool, name, behaviour, 0));
     }
   }
 
-  private static void print(String subject, Supplier<Optional<Explanation>> search) {
+  private static void explain(String subject, Supplier<Optional<Explanation>> search) {
+    print(subject, () -> search.get().map(found -> found.line(subject)));
+  }
+
+  private static void print(String subject, Supplier<Optional<String>> line) {
     try {
-      search.get().ifPresent(found -> System.out.println(found.line(subject)));
+      line.get().ifPresent(System.out::println);
     } catch (RuntimeException | StackOverflowError problem) {
       // The counterexample is valid without this explanation, and its text says what is missing.
       System.out.println("cannot replay %s: %s".formatted(subject, problem));

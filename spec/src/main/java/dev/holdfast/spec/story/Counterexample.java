@@ -5,6 +5,7 @@ import dev.holdfast.spec.Model;
 import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcReport;
 import dev.holdfast.spec.replay.Binding;
+import dev.holdfast.spec.replay.DnsAnswers;
 import dev.holdfast.spec.replay.Explanation;
 import dev.holdfast.spec.replay.Role;
 import java.util.ArrayList;
@@ -89,21 +90,38 @@ final class Counterexample {
                 ? OptionalInt.of(state)
                 : OptionalInt.empty());
     return new CounterexampleText.Found(
-        new Story(model.name(), about, start(), steps, ending), text.strip());
+        new Story(model.name(), about, start(), steps, answers(), ending), text.strip());
   }
 
   private Map<Place, Value> start() {
     return trace.states().isEmpty() ? Map.of() : trace.states().getFirst().places();
   }
 
+  /// Without the answers of every state, a lane would show an answer for too long.
+  private List<AnswerLane> answers() {
+    List<Value> states = new ArrayList<>();
+    for (int position = 0; position < trace.states().size(); position++) {
+      Optional<String> answers = DnsAnswers.find(report.loose(), position);
+      if (answers.isEmpty()) {
+        return List.of();
+      }
+      states.add(ValueParser.parseOrKeep(answers.get()));
+    }
+    if (trace.ending() instanceof Trace.Ending.Returns(int state)) {
+      states.add(states.get(state - 1));
+    }
+    return AnswerLane.of(states);
+  }
+
   private List<Step> steps() {
     RunningState state = new RunningState(start());
     List<Step> steps = new ArrayList<>();
     for (TraceState after : trace.successors()) {
+      TraceState before = trace.states().get(steps.size());
       List<Change> changes = state.replace(after.places());
       steps.add(
           Explanation.find(report.loose(), Integer.toString(steps.size() + 1))
-              .map(action -> step(action, changes))
+              .map(action -> step(action, before, after, changes))
               .orElseGet(() ->
                   new Step(
                       after.action(),
@@ -117,16 +135,20 @@ final class Counterexample {
   }
 
   /// The first sentence of an action's comment says what happens in the step.
-  private Step step(Explanation action, List<Change> changes) {
+  private Step step(Explanation action, TraceState before, TraceState after, List<Change> changes) {
     String comment = Sources.comment(model, action.definition());
     int end = comment.indexOf(". ");
     Map<String, Value> arguments = new LinkedHashMap<>();
     action.bindings().forEach(it -> arguments.put(it.name(), ValueParser.parseOrKeep(it.value())));
+    String note = end < 0 ? comment : comment.substring(0, end + 1);
     return new Step(
         Actors.of(action, comment),
         action.definition().name(),
         arguments,
-        end < 0 ? comment : comment.substring(0, end + 1),
+        note,
+        Sources.stepTemplate(model, action.definition())
+            .flatMap(new Sentence(arguments, before, after)::of)
+            .orElseGet(() -> Sentence.general(note, arguments)),
         Step.Status.JUDGED,
         changes);
   }

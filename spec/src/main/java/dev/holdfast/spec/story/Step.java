@@ -10,18 +10,31 @@ import java.util.stream.Collectors;
 ///
 /// @param actor who takes the step; each actor has a lane
 /// @param arguments by the names of the parameters, in order
-/// @param note what happens, in a sentence; may be empty
+/// @param note what such a step does, or where it was recorded; may be empty
+/// @param sentence this step in words, such as "A installs plan 1 at api"; may be empty
 public record Step(
     String actor,
     String action,
     Map<String, Value> arguments,
     String note,
+    String sentence,
     Status status,
     List<Change> changes) {
 
   public Step {
     arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
     changes = List.copyOf(changes);
+  }
+
+  /// A step without a sentence.
+  public Step(
+      String actor,
+      String action,
+      Map<String, Value> arguments,
+      String note,
+      Status status,
+      List<Change> changes) {
+    this(actor, action, arguments, note, "", status, changes);
   }
 
   /// What the check has done with a step.

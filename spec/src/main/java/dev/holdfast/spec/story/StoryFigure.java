@@ -7,14 +7,14 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The picture of a story: a column for each step, a lane for each actor, and below them a lane for
-/// each value that changes.
+/// The picture of a story: a column for each step, and a lane for each actor. Below the actors, a
+/// lane for each name shows what DNS answers, and a lane for each value shows how it changes.
 ///
 /// A long story has no room for text. It becomes an overview of a fixed width, with a mark for each
 /// step in its actor's lane. The names of the lanes are a picture of their own, so that they stay
@@ -24,8 +24,8 @@ final class StoryFigure {
   private static final int MAX_LABELLED_STEPS = 100;
   private static final int MAX_ACTORS = 16;
   private static final int MAX_VALUE_LANES = 30;
-  private static final int MAX_LABEL_LINES = 5;
-  private static final int MAX_LABEL_CHARS = 24;
+  private static final int MAX_ANSWER_LINES = 4;
+  private static final int MIN_ANSWER_CHARS = 10;
   private static final int MAX_NAME_CHARS = 34;
   private static final String OTHERS = "all others";
 
@@ -71,6 +71,7 @@ final class StoryFigure {
   String html() {
     drawSteps();
     drawLoop();
+    drawAnswers();
     List<ValueLane> read = values.stream().filter(this::isRead).toList();
     drawValues("Variables that the property reads", read);
     drawValues(
@@ -103,29 +104,20 @@ final class StoryFigure {
   private double width(int column) {
     Stream<String> texts =
         Stream.concat(
-            column == 0 ? Stream.of("start") : label(story.steps().get(column - 1)).stream(),
+            column == 0 ? Stream.of("start") : StepLabel.of(story.steps().get(column - 1)).stream(),
             values.stream()
                 .map(lane -> lane.values().getOrDefault(column, Value.NOTHING))
                 .filter(value -> !value.equals(Value.NOTHING))
                 .map(Value::toString));
-    int chars = Math.min(MAX_LABEL_CHARS, texts.mapToInt(String::length).max().orElseThrow());
+    // An answer that lasts for several steps has their columns too.
+    Stream<String> answers =
+        story.answers().stream()
+            .filter(lane -> lane.answers().containsKey(column))
+            .filter(lane -> until(lane.answers(), column) == column)
+            .flatMap(lane -> StepLabel.wrapped(lane.at(column), MIN_ANSWER_CHARS).stream());
+    int longest = Stream.concat(texts, answers).mapToInt(String::length).max().orElseThrow();
+    int chars = Math.min(StepLabel.MAX_CHARS, longest);
     return chars * CHAR + 2 * (PADDING + GAP);
-  }
-
-  /// The action and its arguments, without the one that the lane's name gives.
-  private static List<String> label(Step step) {
-    List<String> lines = new ArrayList<>(List.of(step.action()));
-    boolean hasSkipped = false;
-    for (Map.Entry<String, Value> argument : step.arguments().entrySet()) {
-      if (!hasSkipped && step.actor().endsWith(" " + argument.getValue())) {
-        hasSkipped = true;
-      } else {
-        lines.add(argument.getKey() + " = " + argument.getValue());
-      }
-    }
-    return lines.size() <= MAX_LABEL_LINES
-        ? lines
-        : Stream.concat(lines.stream().limit(MAX_LABEL_LINES - 1), Stream.of("…")).toList();
   }
 
   private String lane(Step step) {
@@ -134,7 +126,9 @@ final class StoryFigure {
 
   private void drawSteps() {
     int lines =
-        isLabelled ? story.steps().stream().mapToInt(it -> label(it).size()).max().orElse(1) : 1;
+        isLabelled
+            ? story.steps().stream().mapToInt(it -> StepLabel.of(it).size()).max().orElse(1)
+            : 1;
     Lanes lanes = add(lines * LINE + PADDING, story.steps().stream().map(this::lane).toList());
     // In an overview many steps share a pixel. The step of the ending comes last, to be on top.
     Set<String> drawn = new HashSet<>();
@@ -150,7 +144,8 @@ final class StoryFigure {
         String title = shortened(number + ". " + step.call(), StoryPage.MAX_VALUE_CHARS);
         lanes.drawBar(body, lane(step), left + gap, columns.right(number) - gap, style, title);
         if (isLabelled) {
-          drawLabel(label(step), "action", number, number, lanes.top(lane(step)));
+          String font = step.sentence().isEmpty() ? "action" : "plain";
+          drawLabel(StepLabel.of(step), font, number, number, lanes.top(lane(step)));
         }
       }
     }
@@ -173,12 +168,68 @@ final class StoryFigure {
         });
   }
 
+  private void drawAnswers() {
+    if (story.answers().isEmpty()) {
+      return;
+    }
+    drawHeading("What DNS answers");
+    int lines =
+        story.answers().stream()
+            .flatMap(lane -> lane.answers().keySet().stream().map(from -> label(lane, from)))
+            .mapToInt(List::size)
+            .max()
+            .orElseThrow();
+    Lanes lanes =
+        add(
+            Math.max(1, lines) * LINE + PADDING,
+            story.answers().stream().map(AnswerLane::name).toList());
+    for (AnswerLane lane : story.answers()) {
+      lane.answers()
+          .forEach((from, answer) -> {
+            int until = until(lane.answers(), from);
+            String style = answer.equals(AnswerLane.NO_ADDRESS) ? "answer none" : "answer";
+            lanes.drawBar(
+                body,
+                lane.name(),
+                columns.left(from) + GAP,
+                columns.right(until) - GAP,
+                isEnd(until) && lane.standsOut(until) ? "answer end" : style,
+                shortened(lane.name() + ": " + answer, StoryPage.MAX_VALUE_CHARS));
+            drawLabel(label(lane, from), "plain", from, until, lanes.top(lane.name()));
+          });
+    }
+  }
+
+  private List<String> label(AnswerLane lane, int from) {
+    if (!isLabelled) {
+      return List.of();
+    }
+    int chars = room(from, until(lane.answers(), from));
+    return StepLabel.limited(StepLabel.wrapped(lane.at(from), chars), MAX_ANSWER_LINES);
+  }
+
+  /// The last step after which a lane still has the value that it gets in the step `from`.
+  private int until(NavigableMap<Integer, ?> lane, int from) {
+    Integer next = lane.higherKey(from);
+    return next == null ? last : next - 1;
+  }
+
+  /// The number of characters that fit into a bar over these columns.
+  private int room(int first, int until) {
+    return (int)
+        Math.round((columns.right(until) - columns.left(first) - 2 * (PADDING + GAP)) / CHAR);
+  }
+
+  private void drawHeading(String heading) {
+    y += HEADING;
+    body.add("<text class='heading' x='%.1f' y='%.1f'>%s</text>", GAP, y - 8, heading);
+  }
+
   private void drawValues(String heading, List<ValueLane> shown) {
     if (shown.isEmpty()) {
       return;
     }
-    y += HEADING;
-    body.add("<text class='heading' x='%.1f' y='%.1f'>%s</text>", GAP, y - 8, heading);
+    drawHeading(heading);
     List<String> names = names(shown);
     Lanes lanes = add(LINE + PADDING / 2, names);
     for (int i = 0; i < shown.size(); i++) {
@@ -197,8 +248,7 @@ final class StoryFigure {
   private void drawValues(ValueLane lane, String name, Lanes lanes) {
     lane.values()
         .forEach((from, value) -> {
-          Integer next = lane.values().higherKey(from);
-          int until = next == null ? last : next - 1;
+          int until = until(lane.values(), from);
           boolean isAtEnd =
               isRead(lane) && IntStream.rangeClosed(from, until).anyMatch(this::isEnd);
           if (!value.equals(Value.NOTHING) || isAtEnd) {
@@ -216,14 +266,13 @@ final class StoryFigure {
 
   /// @param style of the first line
   private void drawLabel(List<String> lines, String style, int first, int until, double top) {
-    double room = columns.right(until) - columns.left(first) - 2 * (PADDING + GAP);
     for (int i = 0; i < lines.size(); i++) {
       body.add(
           "<text class='%s' x='%.1f' y='%.1f'>%s</text>",
           i == 0 ? style : "plain",
           columns.left(first) + GAP + PADDING,
           top + (i + 1) * LINE - 1,
-          Markup.escape(shortened(lines.get(i), (int) Math.round(room / CHAR))));
+          Markup.escape(shortened(lines.get(i), room(first, until))));
     }
   }
 

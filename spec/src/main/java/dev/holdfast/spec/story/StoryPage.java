@@ -26,13 +26,23 @@ public final class StoryPage {
   ///
   /// @param repeatsFrom 0 if no steps repeat
   private record Data(
-      List<Row> rows, List<Shown> steps, List<Double> edges, int end, int repeatsFrom) {}
+      List<Row> rows,
+      List<Shown> steps,
+      List<Double> edges,
+      List<AnswerLane> answers,
+      int end,
+      int repeatsFrom) {}
 
   private record Row(String place, String start, boolean isRead) {}
 
   /// @param writes the new values by the index of their row
   private record Shown(
-      String actor, String call, String note, List<String> changes, Map<Integer, String> writes) {}
+      String actor,
+      String sentence,
+      String call,
+      String note,
+      List<String> changes,
+      Map<Integer, String> writes) {}
 
   private StoryPage() {}
 
@@ -88,6 +98,7 @@ public final class StoryPage {
             .toList(),
         story.steps().stream().map(step -> shown(step, rowOf)).toList(),
         columns.edges().stream().map(x -> Math.round(x * 1000) / 1000.0).toList(),
+        story.answers(),
         story.ending().step(),
         story.ending().repeatsFrom().orElse(0));
   }
@@ -121,6 +132,7 @@ public final class StoryPage {
         };
     return new Shown(
         step.actor(),
+        shortened(step.sentence()),
         shortened(step.call()),
         (shortened(step.note()) + status).strip(),
         step.changeLines().stream().map(StoryPage::shortened).toList(),

@@ -23,6 +23,9 @@ function matching(items, filter, textOf) {
   return [...items.keys()].filter(i => !wanted || textOf(items[i], i).toLowerCase().includes(wanted));
 }
 
+// The keys are the steps from which the answers hold, in ascending order.
+const answer = lane => `${lane.name} → ${Object.entries(lane.answers).findLast(([from]) => Number(from) <= current)[1]}`;
+
 function showStep() {
   const step = story.steps[current - 1];
   byId("step-title").textContent = step ? `Step ${current}: ${step.actor}` : "Start";
@@ -30,12 +33,14 @@ function showStep() {
   if (step) {
     const changes = step.changes.slice(0, MAX_ROWS).map(line => element("li", "", line));
     const rest = step.changes.length - changes.length;
+    if (step.sentence) parts.push(element("p", "sentence", `${step.sentence}.`));
     parts.push(element("p", "call", step.call), element("p", "", step.note), element("ul", "changes", ...changes));
     if (rest > 0) parts.push(element("p", "eyebrow", `Further changes: ${rest}. Filter the state to find them.`));
     if (changes.length === 0) parts.push(element("p", "eyebrow", "The step changes none of the variables."));
   } else if (last > 0) {
     parts.push(element("p", "", "Use the buttons or the arrow keys to step through the run, or click on a step."));
   }
+  if (story.answers.length > 0) parts.push(element("p", "answers", `What DNS answers: ${story.answers.map(answer).join(". ")}.`));
   if (current === story.end) parts.push(element("p", "result", document.querySelector("h1").textContent));
   if (current === last && story.repeatsFrom) parts.push(element("p", "", `The run continues with step ${story.repeatsFrom}.`));
   byId("step").replaceChildren(...parts);
@@ -61,13 +66,15 @@ function showState() {
 }
 
 function showList() {
-  const found = matching(story.steps, "list-filter", step => [step.actor, step.call, step.note, ...step.changes].join(" "));
+  const found = matching(story.steps, "list-filter", step => [step.actor, step.sentence, step.call, step.note, ...step.changes].join(" "));
   const earlier = found.filter(i => i < current).length;
   const from = Math.max(0, Math.min(earlier - MAX_LISTED_STEPS / 2, found.length - MAX_LISTED_STEPS));
   const hadFocus = byId("list").contains(document.activeElement);
   const items = found.slice(from, from + MAX_LISTED_STEPS).map(i => {
     const step = story.steps[i];
-    const button = element("button", "", `${i + 1}. ${step.actor}: `, element("span", "call", brief(step.call)), ` ${brief(step.note)}`);
+    const call = element("span", "call", brief(step.call));
+    const text = step.sentence ? [`${brief(step.sentence)}. `, call] : [`${step.actor}: `, call, ` ${brief(step.note)}`];
+    const button = element("button", "", `${i + 1}. `, ...text);
     button.onclick = () => show(i + 1);
     if (i + 1 === current) button.ariaCurrent = "step";
     return element("li", "", button);

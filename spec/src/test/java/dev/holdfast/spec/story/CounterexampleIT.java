@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.SharedTlc;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Counterexamples that TLC really found, as text.
 @Tag("thorough")
@@ -17,6 +20,39 @@ class CounterexampleIT {
         .extracting(Step::action)
         .startsWith("Propose")
         .endsWith("Reject");
+  }
+
+  @Test
+  void tellsTheOutageInSentencesAndShowsWhatDnsAnswers() throws Exception {
+    Story story = find("Incident_empty").story();
+
+    assertThat(story.steps())
+        .extracting(Step::sentence)
+        .startsWith("The planner proposes plan 1", "A starts a pass with plan 1")
+        .containsSequence("B installs plan 3 at api", "A installs plan 1 at api")
+        .endsWith("B deletes plan 1");
+    assertThat(story.answers()).extracting(AnswerLane::name).containsExactly("api", "login");
+    assertThat(story.answers().getFirst().answers())
+        .isEqualTo(
+            Map.of(
+                0, "no address", 6, "records of plan 3", 7, "records of plan 1", 10, "no address"));
+  }
+
+  /// A misspelt template or a broken `DnsAnswers` would only make the picture poorer.
+  @ParameterizedTest
+  @CsvSource({
+    "HoldfastWithout_bug_retry,      An enactor writes plan 1 at www",
+    "PlanEnactCleanUp_bug_one_step,  A writes plan 1 at e1",
+    "Wanted_bug_writes_select,       An enactor enacts plan 1 at a",
+    "Head_bug_only_newer_plans,      An enactor enacts the plan of commit 2 at a",
+    "Undo_bug_unreached_is_rejected, An operator rolls plan 1 back",
+    "Verdicts_bug_last_report,       Planner 2 reports to the store"
+  })
+  void theMainModelsHaveSentencesAndAnswers(String name, String sentence) throws Exception {
+    Story story = find(name).story();
+
+    assertThat(story.steps()).extracting(Step::sentence).contains(sentence).doesNotContain("");
+    assertThat(story.answers()).isNotEmpty();
   }
 
   @Test

@@ -69,6 +69,14 @@ class OwnModelIT {
   }
 
   @Test
+  void anActionWithoutATemplateIsToldByItsComment() throws Exception {
+    Story story = find("INVARIANT NoDead").story();
+
+    assertThat(story.steps().getLast().sentence()).isEqualTo("A backend dies (address = b)");
+    assertThat(story.answers()).isEmpty();
+  }
+
+  @Test
   void aNumberIsAPlannerOnlyIfItWasChosenFromThePlanners() throws Exception {
     Story story = find("PROPERTY Keeps").story();
 

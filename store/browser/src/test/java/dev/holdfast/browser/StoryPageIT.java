@@ -12,6 +12,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.holdfast.spec.Checks;
+import dev.holdfast.spec.story.AnswerLane;
 import dev.holdfast.spec.story.CounterexampleFinder;
 import dev.holdfast.spec.story.CounterexampleText;
 import dev.holdfast.spec.story.Ending;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,12 +76,16 @@ class StoryPageIT {
         CounterexampleFinder.find(Checks.counterexample("Incident_empty").orElseThrow(), _ -> {});
     open(((CounterexampleText.Found) found).story(), ColorScheme.LIGHT, README_WIDTH);
     assertThat(page.locator("h1")).hasText("NeverEmpty is broken at the name api.");
-    assertThat(page.locator(".names")).containsText("planner enactor A enactor B plans active.api");
+    assertThat(page.locator(".names"))
+        .containsText("planner enactor A enactor B api login plans active.api");
+    assertThat(page.locator("rect.answer.end title")).hasText("api: no address");
 
     press(page, "Next");
     assertThat(value("plans")).hasText("{1}");
 
     page.locator("rect.step:has(title:text('7. Install'))").click();
+    assertThat(page.locator("#step .sentence")).hasText("A installs plan 1 at api.");
+    assertThat(page.locator("#step .answers")).containsText("api → records of plan 1");
     assertThat(page.locator("#step .call")).hasText("Install(n = A, e = api)");
     assertThat(page.locator("#step")).containsText("active.api 3 → 1");
 
@@ -142,11 +148,13 @@ class StoryPageIT {
               MARKUP,
               Map.of("value", value),
               MARKUP,
+              number % 2 == 0 ? MARKUP : "",
               number <= end ? Step.Status.JUDGED : Step.Status.UNCHECKED,
               state.write(Map.of(new Place("names", Integer.toString(number)), value))));
     }
     Ending ending =
         new Ending(Ending.Kind.BROKEN, end, MARKUP, MARKUP, MARKUP, Set.of(), repeatsFrom);
-    return new Story(MARKUP, MARKUP, Map.of(), steps, ending);
+    AnswerLane answers = new AnswerLane(MARKUP, new TreeMap<>(Map.of(0, MARKUP, 2, "none")));
+    return new Story(MARKUP, MARKUP, Map.of(), steps, List.of(answers), ending);
   }
 }
