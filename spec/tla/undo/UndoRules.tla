@@ -18,12 +18,8 @@ ASSUME Without \subseteq
       "failover passes freeze", "repair passes freeze",
       "own freeze replaces", "no change no freeze", "ttl keeps pool",
       "whole pool is kept", "static pins", "static is listed",
-      "partial return counts", "manual repeat is rejected",
       "revert takes back", "reverted is recent", "reverted is unchanged",
-      "wildcard is older", "wildcard stays",
-      "gate keeps working", "gate checks wildcard",
-      "carried is spared", "only first is spared", "sparing ends",
-      "carried name is deleted", "first sets are edits", "added go singly" }
+      "wildcard is older", "wildcard stays" }
 
 \* The rollback of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -96,12 +92,6 @@ OnlyNewerCorrects == "only newer corrects" \notin Without
 \* A give-back ends the rejections of its name.
 GiveBackEndsRejection == "give-back ends rejection" \notin Without
 
-\* A return counts as an edit where a rejection keeps a part of it out.
-PartialReturnCounts == "partial return counts" \notin Without
-
-\* A rollback also rejects what only a person's repeat of a plan would write.
-ManualRepeatIsRejected == "manual repeat is rejected" \notin Without
-
 \* The freeze of a rollback stops plans.
 FreezeStopsPlans == "freeze stops plans" \notin Without
 
@@ -143,28 +133,4 @@ WildcardIsOlder == "wildcard is older" \notin Without
 
 \* The wildcard has not left the files itself.
 WildcardStays == "wildcard stays" \notin Without
-
-\* The abort by a gate leaves a name whose earlier backends are dead.
-GateKeepsWorking == "gate keeps working" \notin Without
-
-\* That includes a new name whose clients would return to a dead wildcard.
-GateChecksWildcard == "gate checks wildcard" \notin Without
-
-\* Cleanup spares a plan with a value that later plans still carry.
-CarriedIsSpared == "carried is spared" \notin Without
-
-\* It spares only the first plan with that value.
-OnlyFirstIsSpared == "only first is spared" \notin Without
-
-\* It spares that plan for a week.
-SparingEnds == "sparing ends" \notin Without
-
-\* A rollback deletes a name that a later plan has created for its plan.
-CarriedNameIsDeleted == "carried name is deleted" \notin Without
-
-\* It deletes the first record sets of a name even if others have been added.
-FirstSetsAreEdits == "first sets are edits" \notin Without
-
-\* A new name that has to stay does not keep the other new names.
-AddedGoSingly == "added go singly" \notin Without
 =============================================================================

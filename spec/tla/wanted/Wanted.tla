@@ -575,7 +575,7 @@ RollBack(p) ==
 
 (* An operator aborts the rollout.  The names return to the desired states *)
 (* in their copies, and get the answers that the present facts allow.      *)
-(* GateAborts.tla has the further rule for the abort by a gate.            *)
+(* The script rollouts-dead-backends.txt has the rule for a gate's abort.  *)
 AbortRollOut ==
     /\ "abort" \in Disturbances /\ Disturb /\ rollOut.phase = "running"
     /\ Write([n \in {n \in DOMAIN rollOut.copies \ frozen : UndoNeverWaits \/ ~IsDead(n, rollOut.copies[n])} |->

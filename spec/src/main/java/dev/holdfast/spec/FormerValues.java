@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Translates the values that `Without`, `Parts` and `Disturbances` had in release 0.4.0, so that
-/// users' configurations and scripts keep working. TLC would refuse most of them as a false
+/// Translates the values that `Without`, `Parts` and `Disturbances` had in earlier releases, so
+/// that users' configurations and scripts keep working. TLC would refuse most of them as a false
 /// assumption, and would silently check less with the former value of `Parts`.
 ///
 /// A value stays as it is while its module still has it. That is the case if a user has exported
-/// the modules of that release, and keeps them beside the configuration.
+/// the modules of such a release, and keeps them beside the configuration.
 public final class FormerValues {
 
   /// @param module the one that defined the value
@@ -44,8 +45,22 @@ public final class FormerValues {
           "window adds up",
           "window is kept");
 
+  /// The rules of `UndoRules` that golden scripts test in place of a model.
+  private static final List<String> REMOVED_FROM_UNDO =
+      List.of(
+          "added go singly",
+          "carried is spared",
+          "carried name is deleted",
+          "first sets are edits",
+          "gate checks wildcard",
+          "gate keeps working",
+          "manual repeat is rejected",
+          "only first is spared",
+          "partial return counts",
+          "sparing ends");
+
   static final List<Former> ALL =
-      Stream.concat(
+      Stream.of(
               Stream.of(
                   renamed("Disturbances", "Wanted", "clean-up", "cleanup"),
                   renamed("Parts", "Consensus", "folders", "directories"),
@@ -63,7 +78,9 @@ public final class FormerValues {
                   renamed(
                       WITHOUT, "UndoRules", "fail-over passes freeze", "failover passes freeze"),
                   renamed(WITHOUT, "UndoRules", "roll-out is rejected", "rollout is rejected")),
-              REMOVED.stream().map(rule -> new Former(WITHOUT, "Rules", rule, Optional.empty())))
+              removed("Rules", REMOVED),
+              removed("UndoRules", REMOVED_FROM_UNDO))
+          .flatMap(Function.identity())
           .toList();
 
   private static final Pattern TEXT = Pattern.compile("\"[^\"]*\"");
@@ -73,6 +90,10 @@ public final class FormerValues {
 
   private static Former renamed(String constant, String module, String value, String successor) {
     return new Former(constant, module, value, Optional.of(successor));
+  }
+
+  private static Stream<Former> removed(String module, List<String> rules) {
+    return rules.stream().map(rule -> new Former(WITHOUT, module, rule, Optional.empty()));
   }
 
   /// `model` with the present values in place of the former ones.

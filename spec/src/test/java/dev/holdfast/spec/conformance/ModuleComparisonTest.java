@@ -43,14 +43,10 @@ class ModuleComparisonTest {
     "FileSoas_unordered,  OfferVersions SealPlan EnactPlan",
     "Undo_retried,        RollBackPlan RollBackName",
     "Undo_overtaken,      EnactPlan RollBackPlan",
-    "PartialReturns,      EnactPlan",
     "AtomicPlans,         SealPlan EnactPlan EnactRest ImportZone ClaimEnactment",
     "NameOrder,           EnactPlan",
     "NameOrder_delegation, EnactPlan",
-    "ManualRepeats,       EnactPlan",
     "Reverts,             Retire",
-    "GateAborts,          ReportGate AbortRollOut",
-    "CarriedValues,       EnactPlan",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(
@@ -76,13 +72,6 @@ class ModuleComparisonTest {
   void specAndMachineAgreeInASampleOfBranches() {
     assertThat(compare("Branches", SAMPLE_WIDTH).taken())
         .contains("OfferVersions", "RunJob", "ReportPlanner");
-  }
-
-  /// The store accepts every command of this model.
-  @Test
-  void specAndMachineAgreeOnTheRollBackOfAddedNames() {
-    assertThat(compare("AddedNames", ModuleComparison.ALL_STATES).taken())
-        .containsExactlyInAnyOrder("EnactPlan", "Put", "RollBackPlan");
   }
 
   @Test

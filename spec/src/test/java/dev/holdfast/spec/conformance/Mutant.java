@@ -8,6 +8,7 @@ import dev.holdfast.mapping.Advice;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.spec.conformance.machine.Counterparts;
 import dev.holdfast.spec.conformance.machine.JavaMachine;
+import dev.holdfast.spec.conformance.machine.Scenarios;
 import dev.holdfast.testing.mutation.ChangedClasses;
 import dev.holdfast.testing.mutation.SelectiveClassLoader;
 import java.io.File;
@@ -91,6 +92,16 @@ final class Mutant implements AutoCloseable {
       assertThat(type).as("the machine under change").isNotEqualTo(Counterparts.class);
       return (Counterpart<?>)
           type.getMethod("of", String.class, Map.class).invoke(null, module, constants);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot make the changed machine", e);
+    }
+  }
+
+  Scenario<?> scenario(String script) {
+    try {
+      Class<?> type = loader.loadClass(Scenarios.class.getName());
+      assertThat(type).as("the machine under change").isNotEqualTo(Scenarios.class);
+      return (Scenario<?>) type.getMethod("of", String.class).invoke(null, script);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot make the changed machine", e);
     }

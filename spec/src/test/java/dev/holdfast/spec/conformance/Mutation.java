@@ -6,7 +6,7 @@ import java.util.List;
 
 /// A bug in the state machine's source.
 ///
-/// @param model under which the comparison finds it
+/// @param model under which the comparison finds it, or the script of a [Scenario]
 /// @param command the action at which it finds it
 record Mutation(String name, String model, String command, List<Edit> edits) {
 

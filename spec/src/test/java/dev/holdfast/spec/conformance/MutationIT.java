@@ -125,6 +125,22 @@ class MutationIT {
     }
   }
 
+  @TestFactory
+  Stream<DynamicTest> findsEveryMutationOfTheScenarios() {
+    return Rotation.select(ScenarioMutations.all()).stream()
+        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInScenario(mutation)));
+  }
+
+  private void findsInScenario(Mutation mutation) throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(directory, "mutant"))) {
+      Optional<List<String>> wrong = mutant.scenario(mutation.model()).search().wrong();
+
+      assertThat(wrong).as("a wrong step because of: %s", mutation).isPresent();
+      report(mutation, wrong.get());
+      assertThat(wrong.get().getLast()).startsWith(mutation.command());
+    }
+  }
+
   @Test
   void reportsTheShortestPathToADisagreement() throws IOException {
     try (Mutant mutant = Mutant.of(FenceMutations.NO_FENCE, directory)) {

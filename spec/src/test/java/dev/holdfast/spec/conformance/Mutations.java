@@ -8,9 +8,11 @@ final class Mutations {
 
   private Mutations() {}
 
-  /// These bugs and those of the modules that have a store of their own.
+  /// These bugs, those of the modules that have a store of their own, and those of the scenarios.
   static List<Mutation> ofAllModules() {
-    return Stream.concat(all().stream(), ofModulesWithOwnStore().stream()).toList();
+    return Stream.of(all(), ofModulesWithOwnStore(), ScenarioMutations.all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   static List<Mutation> ofModulesWithOwnStore() {

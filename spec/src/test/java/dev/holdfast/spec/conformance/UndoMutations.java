@@ -49,11 +49,6 @@ final class UndoMutations {
             "EnactPlan",
             edit("protocol/write/NextEndpoint.java", "rejected.allowed(name, stated)", "stated")),
         Mutation.in(
-            "PartialReturns",
-            "a part of a return taken as free",
-            "EnactPlan",
-            edit("protocol/write/PlanEffects.java", "allowed != stated", "false")),
-        Mutation.in(
             "Reverts",
             "an old name taken back",
             "Retire",
@@ -69,22 +64,6 @@ final class UndoMutations {
                 "protocol/sources/RevertedNames.java",
                 "existedBefore(wildcard.endpoint().orElseThrow(), creation)",
                 "true")),
-        Mutation.in(
-            "ManualRepeats",
-            "a manual repeat taken for its predecessor",
-            "RollBackPlan",
-            edit(
-                "protocol/plans/PlanEdits.java",
-                "awaited(sealed, name).forEach(values::putIfAbsent);",
-                "")),
-        Mutation.in(
-            "PartialReturns",
-            "a count that misses a change of rejections",
-            "EnactPlan",
-            edit(
-                "protocol/write/PlanEffects.java",
-                "effects.rejectionsChanged(state.rejections());",
-                "")),
         Mutation.in(
             "Undo_twice",
             "an undone value left in the copies",

@@ -35,12 +35,12 @@ class CheckCommandTest {
 
   @Test
   void allChecksAWholeModuleAndPrintsItsResultsInOrder() {
-    Cli run = Cli.run("check", "--all", "ManualRepeats");
+    Cli run = Cli.run("check", "--all", "Returns");
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out())
-        .containsPattern("\nManualRepeats +holds .*\nManualRepeats_bug_\\w+ +breaks ")
-        .endsWith("All 2 configurations gave the expected result.\n");
+        .containsPattern("\nReturns +holds .*\nReturns_bug_\\w+ +breaks ")
+        .endsWith("All 3 configurations gave the expected result.\n");
   }
 
   @Test

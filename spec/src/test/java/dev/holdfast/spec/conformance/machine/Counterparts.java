@@ -29,11 +29,6 @@ public final class Counterparts {
       case "FileSoas" -> new FileSoasMachine(constants);
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
-      case "PartialReturns" -> new PartialReturnsMachine(constants);
-      case "GateAborts" -> new GateAbortsMachine();
-      case "CarriedValues" -> new CarriedValuesMachine();
-      case "AddedNames" -> new AddedNamesMachine(constants);
-      case "ManualRepeats" -> new ManualRepeatsMachine(constants);
       case "Reverts" -> new RevertsMachine();
       case "Repairs" -> new RepairsMachine();
       case "Reconcile" -> new ReconcileMachine(constants);

@@ -124,6 +124,17 @@ record Sender(State state, Instant now) {
             List.of()));
   }
 
+  /// Tries to make a plan live at one name.
+  Sender enacting(long plan, DomainName owner) {
+    Command.Scope scope = new Command.Scope.Named(List.of(owner));
+    return trying(ROOT, new Command.EnactPlan(plan, scope, Command.Mode.INDEPENDENT, List.of()));
+  }
+
+  /// Tries to roll back a plan, or only its record sets of one type.
+  Sender rollingBack(long plan, Optional<RecordType> type) {
+    return trying(ROOT, UndoMachine.rollBack(new Command.Selection.LiveFrom(plan), type));
+  }
+
   /// Tries to put these addresses at all these names.
   Sender putting(List<DomainName> owners, Collection<Integer> addresses) {
     RecordSet set = contents(addresses).find(RecordType.A).orElseThrow();

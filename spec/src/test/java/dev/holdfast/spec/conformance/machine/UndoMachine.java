@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PSet;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
@@ -153,6 +155,19 @@ final class UndoMachine implements Counterpart<UndoMachine.World> {
     RecordSets contents =
         RecordSets.of(recordSet("A", entry.get("A")), recordSet("TXT", entry.get("TXT")));
     return planned.stream().map(name -> new Command.Desired(owner(name), contents)).toList();
+  }
+
+  /// Those of `names` that have this entry.
+  static PSet<String> having(Sender store, List<String> names, Map<String, String> entry) {
+    return HashTreePSet.from(
+        names.stream()
+            .filter(it -> entry(store.state().zones().contents(owner(it))).equals(entry))
+            .toList());
+  }
+
+  static PSet<String> withRejections(Sender store, List<String> names) {
+    return HashTreePSet.from(
+        names.stream().filter(it -> !store.state().rejections().at(owner(it)).isEmpty()).toList());
   }
 
   private static DomainName owner(Object name) {

@@ -10,8 +10,8 @@ import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the names that a plan has created, or that a later plan has created for it.
-/// `AddedNames.tla` has the rules.
+/// Finds the names that a plan has created, or that a later plan has created for it. The golden
+/// script `undo-added-names.txt` shows the rules.
 ///
 /// [PlanEdits#inForce] compares neighbours in a history. The first records of a name have no
 /// predecessor there, so it cannot find them. Suppose that plan 3 adds a wrong name below a

@@ -10,7 +10,8 @@ import dev.holdfast.zone.NameState;
 import java.time.Duration;
 import java.util.List;
 
-/// Finds the plans whose contents a rollback may still need. `CarriedValues.tla` has the rules.
+/// Finds the plans whose contents a rollback may still need. The golden script
+/// `undo-after-cleanup.txt` shows the rules.
 ///
 /// A planner repeats a value in each later plan until it is live. Suppose that plan 3 has a wrong
 /// address for a frozen name, and ten other commits follow. No enactor needs plan 3 any more. But
