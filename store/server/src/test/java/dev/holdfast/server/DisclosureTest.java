@@ -169,12 +169,18 @@ class DisclosureTest {
     try (RunningNode.Connection other = one.node().connectAs("stranger")) {
       var recordSets = RecordSetServiceGrpc.newBlockingStub(other.channel());
 
-      assertThat(
-              Failures.of(
-                      Failure.NotPermitted.class,
-                      () -> recordSets.putRecordSets(put("www.example.")))
-                  .toString())
-          .contains("role writer over www.example.");
+      var denial =
+          Failures.of(
+                  Failure.NotPermitted.class, () -> recordSets.putRecordSets(put("www.example.")))
+              .refusals()
+              .getFirst();
+
+      assertThat(denial.getMessage()).contains("role writer over www.example.");
+      // Programs that were written before the role writer get the values that they know.
+      assertThat(denial.getLimit()).isEqualTo("role operator over www.example.");
+      assertThat(denial.getFieldsMap())
+          .containsEntry("role", "operator")
+          .containsEntry("least_role", "writer");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation.refusal;
 
+import dev.holdfast.access.Role;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.Plural;
@@ -10,6 +11,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal.NoEarlierContents;
 import dev.holdfast.protocol.state.Refusal.RequestForgotten;
+import dev.holdfast.protocol.state.Refusal.RoleMissing;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
@@ -140,8 +142,14 @@ public final class Refusals {
 
   /// A refusal whose command is not known.
   public static Refusal message(dev.holdfast.protocol.state.Refusal refusal) {
-    var text = refusal.text();
     Refusal.Builder message = Refusal.newBuilder();
+    var released = refusal;
+    // Programs may branch on the released fields, which name the role operator for a direct write.
+    if (refusal instanceof RoleMissing missing && missing.role() == Role.WRITER) {
+      released = new RoleMissing(missing.caller(), Role.OPERATOR, missing.area(), missing.held());
+      message.putFields("least_role", missing.role().toString());
+    }
+    var text = released.text();
     NeededOverrides.of(refusal).ifPresent(message::setNeededOverride);
     return message
         .setRule(text.rule())
@@ -150,7 +158,7 @@ public final class Refusals {
         .setFigure(text.figure())
         .setMessage(RefusalText.of(refusal))
         .setCause(RefusalFields.cause(refusal))
-        .putAllFields(RefusalFields.of(refusal))
+        .putAllFields(RefusalFields.of(released))
         .build();
   }
 
