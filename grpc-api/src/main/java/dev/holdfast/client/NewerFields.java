@@ -69,6 +69,8 @@ final class NewerFields {
           field("PreviewActionRequest.assumed_override", 10),
           field("PreviewedImport.assumed_override", 10),
           field("ProbeOptions.host_header", 10),
+          field("ImportZoneRequest.only_new", 10),
+          field("Comparison.in_use", 10),
           field("RequestHeader.fail_on_warnings", 10),
           field("DrainRequest.force", 7),
           field("ListBackendsRequest.zone", 7),

@@ -280,7 +280,13 @@ public enum Feature {
   DEFAULT_SOAS(10),
 
   /// A role permits only direct writes of records, without overrides other than those for leases.
-  WRITERS(10);
+  WRITERS(10),
+
+  /// An import can require that its zone does not exist yet.
+  NEW_ZONE_IMPORTS(10),
+
+  /// A transaction can test whether a name has records or a routing policy.
+  IN_USE_COMPARISONS(10);
 
   private final int format;
 

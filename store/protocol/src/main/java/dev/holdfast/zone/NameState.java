@@ -34,6 +34,12 @@ public record NameState(DomainName owner, Optional<Zone> zone, Optional<Endpoint
     return basis().definition();
   }
 
+  /// Whether the name has records or a routing policy. An ALIAS whose target has no addresses gives
+  /// its name no records.
+  public boolean isInUse() {
+    return !contents().isEmpty() || !definition().isEmpty();
+  }
+
   public Wanted wanted() {
     return new Wanted(contents(), definition());
   }

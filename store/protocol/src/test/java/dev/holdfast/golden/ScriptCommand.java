@@ -130,7 +130,12 @@ final class ScriptCommand {
               words.contains("bare") ? RecordSets.NONE : RecordSets.of(nameServer()));
       case "import-zone" ->
           new Command.ImportZone(
-              name(0), SOA, Serial.of(number(2)), number(1), List.copyOf(overrides));
+              name(0),
+              SOA,
+              Serial.of(number(2)),
+              number(1),
+              List.copyOf(overrides),
+              words.contains("only-new"));
       case "delete-zone" -> new Command.DeleteZone(name(0), List.copyOf(overrides));
       case "enable-access" -> new Command.EnableAccess();
       case "disable-access" -> new Command.DisableAccess();

@@ -38,6 +38,8 @@ final class ScriptTransaction {
         switch (asked.getFirst()) {
           case "exists" -> new Command.Condition.Exists(true);
           case "absent" -> new Command.Condition.Exists(false);
+          case "in-use" -> new Command.Condition.InUse(true);
+          case "unused" -> new Command.Condition.InUse(false);
           case "revision" -> new Command.Condition.AtRevision(Long.parseLong(asked.get(1)));
           case "generation" -> new Command.Condition.AtGeneration(Long.parseLong(asked.get(1)));
           case "holds" ->

@@ -248,7 +248,25 @@ final class FormatStory {
     Command.Desired www =
         new Command.Desired(DomainName.of("www." + IMPORTED), RecordSets.of(addresses(60, 41, 42)));
     seal(generation, submit(stage(generation, 0, apex, www)));
-    submit(new Command.ImportZone(IMPORTED, soa(), new Serial(41), generation, NO_OVERRIDES));
+    submit(
+        new Command.ImportZone(
+            IMPORTED,
+            soa(),
+            new Serial(41),
+            generation,
+            NO_OVERRIDES,
+            has(Feature.NEW_ZONE_IMPORTS)));
+    if (has(Feature.IN_USE_COMPARISONS)) {
+      submit(
+          new Command.Transact(
+              List.of(
+                  new Command.Comparison(
+                      www.owner(), Optional.empty(), new Command.Condition.InUse(false))),
+              new Command.Branch(
+                  List.of(new Command.Put(www.owner(), addresses(60, 43))), List.of()),
+              new Command.Branch(List.of(), List.of()),
+              NO_OVERRIDES));
+    }
   }
 
   private void targets(long plan) {

@@ -544,9 +544,22 @@ public sealed interface Command {
   ///
   /// @param serial the serial in the zone's file. A new zone starts with it, and an existing zone
   ///   takes it only if it is ahead of the zone's own
+  /// @param onlyNew whether the command is refused if the zone exists
   @Stored(12)
-  record ImportZone(DomainName zone, Soa soa, Serial serial, long generation, List<Long> overrides)
+  record ImportZone(
+      DomainName zone,
+      Soa soa,
+      Serial serial,
+      long generation,
+      List<Long> overrides,
+      @Since(Feature.NEW_ZONE_IMPORTS) boolean onlyNew)
       implements Command {
+
+    public ImportZone(
+        DomainName zone, Soa soa, Serial serial, long generation, List<Long> overrides) {
+      this(zone, soa, serial, generation, overrides, false);
+    }
+
     @Override
     public long enactedPlan() {
       return generation;
@@ -751,6 +764,10 @@ public sealed interface Command {
     /// True if the record sets have this digest. It is the [dev.holdfast.plan.PlanDigest] of a plan
     /// that has only this endpoint with these record sets.
     record Contents(Digest digest) implements Condition {}
+
+    /// True if [dev.holdfast.zone.NameState#isInUse] equals `whether`.
+    @Since(Feature.IN_USE_COMPARISONS)
+    record InUse(boolean whether) implements Condition {}
   }
 
   /// What must be true of `owner` for the command to be accepted.

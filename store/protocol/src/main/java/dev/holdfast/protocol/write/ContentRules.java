@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /// The rules of DNS and DNSSEC for the contents of one name, and the limits on their size.
 /// `Store.tla` has none of them, because its contents are only addresses.
-final class ContentRules {
+public final class ContentRules {
 
   private final State state;
   private final Writer writer;
@@ -39,7 +39,8 @@ final class ContentRules {
 
   /// The contents that a write of `proposed` stores. The nodes make the signatures and keys of the
   /// zones that they sign, and the DS of such a zone in its parent, so no writer can change those.
-  static RecordSets asStored(Zones zones, Writer writer, NameState name, RecordSets proposed) {
+  public static RecordSets asStored(
+      Zones zones, Writer writer, NameState name, RecordSets proposed) {
     Zone zone = name.zone().orElseThrow();
     boolean isSignedHere = zone.signing().isPresent();
     RecordSets contents =

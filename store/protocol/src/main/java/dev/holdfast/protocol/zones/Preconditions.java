@@ -48,6 +48,7 @@ final class Preconditions {
     RecordSets contents = contents(endpoint, comparison);
     return switch (comparison.condition()) {
       case Command.Condition.Exists(boolean whether) -> contents.isEmpty() != whether;
+      case Command.Condition.InUse(boolean whether) -> state.zones().at(owner).isInUse() == whether;
       case Command.Condition.AtRevision(long revision) ->
           endpoint.filter(found -> found.live().change().revision() == revision).isPresent();
       case Command.Condition.AtGeneration(long generation) ->

@@ -82,6 +82,9 @@ public final class ZoneTransitions {
     if (problem.isPresent()) {
       return Transition.refused(state, problem.get());
     }
+    if (command.onlyNew() && state.zones().find(command.zone()).isPresent()) {
+      return Transition.refused(state, new Refusal.ZoneExists(command.zone()));
+    }
     Freezes freezes = state.freezes();
     Optional<Freeze> freeze = freezes.ofZone(command.zone()).or(freezes::ofStore);
     if (freeze.isPresent()) {

@@ -297,7 +297,8 @@ final class ZoneImports {
         ZoneService.soa(request.hasSoa(), request.getSoa()),
         Serial.of(Integer.toUnsignedLong(request.getSerial())),
         Field.of("generation").generation(generation),
-        Field.overrides(request.getOverrideIdsList()));
+        Field.overrides(request.getOverrideIdsList()),
+        request.getOnlyNew());
   }
 
   static DomainName zone(ImportZoneRequest request) {

@@ -65,8 +65,10 @@ public final class TransactRequests {
               new Command.Condition.AtGeneration(
                   field.child("generation").generation(message.getGeneration()));
           case DIGEST -> new Command.Condition.Contents(digest(field.child("digest"), message));
+          case IN_USE -> new Command.Condition.InUse(message.getInUse());
           case CONDITION_NOT_SET ->
-              throw field.invalid("asks for nothing; set exists, revision, generation or digest");
+              throw field.invalid(
+                  "asks for nothing; set exists, revision, generation, digest or in_use");
         });
   }
 
@@ -74,7 +76,7 @@ public final class TransactRequests {
     if (message.getType().isEmpty()) {
       return Optional.empty();
     }
-    if (message.hasRevision() || message.hasGeneration()) {
+    if (message.hasRevision() || message.hasGeneration() || message.hasInUse()) {
       throw field.invalid("does not go with this condition, which is about the whole name");
     }
     return Optional.of(RecordSetMessages.type(field, message.getType()));
