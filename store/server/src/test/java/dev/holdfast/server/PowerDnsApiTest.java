@@ -157,6 +157,25 @@ class PowerDnsApiTest {
   }
 
   @Test
+  void theDenialOfAPatchDoesNotTellWhereOneZoneLiesWithinAnother() {
+    String inner = "secret." + zone;
+    new Planner(ONE.node(), inner).importZone();
+    PowerDnsClient stranger =
+        client(
+            "stranger", AccessRole.ACCESS_ROLE_WRITER, AccessScope.newBuilder().setZone("other."));
+    PowerDnsClient insider =
+        client("insider", AccessRole.ACCESS_ROLE_WRITER, AccessScope.newBuilder().setZone(inner));
+
+    assertThat(stranger.patch(zone, delete("a." + inner, "A")).error().replace("secret", "absent"))
+        .startsWith("403 ")
+        .isEqualTo(stranger.patch(zone, delete("a.absent." + zone, "A")).error());
+    assertThat(insider.patch(zone, delete("a." + inner, "A")).error())
+        .startsWith("403 insider needs the role reader over zone " + zone);
+    assertThat(insider.patch("=2E", delete("a." + inner, "A")).error())
+        .startsWith("403 insider needs the role reader over zone .");
+  }
+
+  @Test
   void aReaderCannotPatchAndAWriterCannotChangeZones() {
     PowerDnsClient writer = client(AccessRole.ACCESS_ROLE_WRITER);
 
@@ -424,6 +443,13 @@ class PowerDnsApiTest {
     assertThat(keys).noneMatch(key -> key.has("ds") || key.has("privatekey"));
     assertThat(admin.send("PUT", "zones/" + zone, "{\"dnssec\": false}").error())
         .startsWith("422 dnssec: this API cannot end the signing");
+  }
+
+  @Test
+  void aSemicolonInASearchIsPartOfThePattern() {
+    admin.patch(zone, replace(www, "TXT", 60, "\"v=DMARC1;p=none\""));
+
+    assertThat(admin.get("search-data?q=*DMARC1;p*").body()).contains(www);
   }
 
   @Test

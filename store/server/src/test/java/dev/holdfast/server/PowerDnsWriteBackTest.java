@@ -150,6 +150,52 @@ class PowerDnsWriteBackTest {
   }
 
   @Test
+  void anAliasWithoutAddressesThatArrivesBetweenTheCheckAndTheWriteIsKept() {
+    String name = "new.example.";
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    one.replica()
+        .fail(request -> {
+          if (request.command() instanceof Command.Transact && isFirst.getAndSet(false)) {
+            names.enact(alias(name, "nowhere.example."));
+          }
+          return Optional.empty();
+        });
+
+    assertThat(tool.patch(ZONE, replace(name, "A", 60, "192.0.2.10")).error())
+        .startsWith("422 rrsets[0]: new.example. A has an ALIAS");
+    assertThat(tool.patch(ZONE, replace(name, "TXT", 60, "\"note\"")).error()).isEqualTo("204 ");
+
+    assertThat(hasPolicy(name)).isTrue();
+  }
+
+  @Test
+  void aZoneThatArrivesBetweenTheCheckAndTheImportOfAPostIsLeftAlone() {
+    String zone = "new.test.";
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    one.replica()
+        .fail(request -> {
+          if (request.command() instanceof Command.OpenPlan && isFirst.getAndSet(false)) {
+            assertThat(post(zone, "first." + zone).status()).isEqualTo(201);
+          }
+          return Optional.empty();
+        });
+
+    assertThat(post(zone, "second." + zone).error()).startsWith("409 ");
+
+    assertThat(tool.records(zone))
+        .anyMatch(record -> record.startsWith("first."))
+        .noneMatch(record -> record.startsWith("second."));
+  }
+
+  private PowerDnsClient.Reply post(String zone, String name) {
+    return tool.send(
+        "POST",
+        "zones",
+        "{\"name\": \"%s\", \"nameservers\": [\"ns.test.\"], \"rrsets\": [%s]}"
+            .formatted(zone, replace(name, "A", 60, "192.0.2.10")));
+  }
+
+  @Test
   void aFailoverBetweenTheCheckAndTheWriteDoesNotStopAPatchBesideThePool() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     one.replica()

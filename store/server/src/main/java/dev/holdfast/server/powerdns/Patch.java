@@ -3,11 +3,15 @@ package dev.holdfast.server.powerdns;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.Advice;
 import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.traits.NeededRoles;
+import dev.holdfast.protocol.write.ContentRules;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -74,20 +78,13 @@ record Patch(Store store, DomainName apex, List<Rrset> rrsets) {
   /// client needs no role for the whole zone.
   private State currentState() throws IOException {
     State state = store.states().get();
-    boolean exists = state.zones().find(apex).isPresent();
-    Role role = NeededRoles.toWrite(state, List.of());
     for (Rrset rrset : rrsets) {
-      // The refusal must not tell whether the zone exists.
-      Area name = new Area.Name(exists ? state.zones().nameIn(apex, rrset.name()) : rrset.name());
-      Permissions.judge(state, store.client().name(), role, name)
-          .ifPresent(refusal -> {
-            throw Refusals.denied(refusal);
-          });
+      requireRole(state, rrset.name());
     }
-    if (rrsets.isEmpty() || !exists) {
+    if (rrsets.isEmpty()) {
       var _ = store.zone(apex);
     } else {
-      DomainName first = state.zones().nameIn(apex, rrsets.getFirst().name());
+      DomainName first = owner(state, rrsets.getFirst().name());
       var _ =
           store
               .client()
@@ -101,6 +98,33 @@ record Patch(Store store, DomainName apex, List<Rrset> rrsets) {
     return store.states().get();
   }
 
+  /// A denial must not tell whether the zone exists, or whether an inner zone answers for `name`.
+  /// So it names the parent's side of a zone cut only to a client that may write the inner side and
+  /// read the parent.
+  private void requireRole(State state, DomainName name) throws IOException {
+    if (state.zones().find(apex).isPresent() && denial(state, owner(state, name)).isEmpty()) {
+      return;
+    }
+    Optional<Refusal> denial = denial(state, name);
+    if (denial.isEmpty()) {
+      var _ = store.zone(apex);
+      State current = store.states().get();
+      denial = denial(current, owner(current, name));
+    }
+    if (denial.isPresent()) {
+      throw Refusals.denied(denial.get());
+    }
+  }
+
+  private Optional<Refusal> denial(State state, DomainName owner) {
+    Role role = NeededRoles.toWrite(state, List.of());
+    return Permissions.judge(state, store.client().name(), role, new Area.Name(owner));
+  }
+
+  private DomainName owner(State state, DomainName name) {
+    return state.zones().nameIn(apex, name);
+  }
+
   private Optional<TransactRequest> transaction(State state) {
     Zone zone = Lookups.zone(state, apex);
     Map<DomainName, List<Rrset>> byName = new LinkedHashMap<>();
@@ -108,17 +132,16 @@ record Patch(Store store, DomainName apex, List<Rrset> rrsets) {
       if (rrset.type().equals(RecordType.SOA)) {
         requireSameSoa(zone, rrset);
       } else {
-        byName
-            .computeIfAbsent(state.zones().nameIn(apex, rrset.name()), _ -> new ArrayList<>())
-            .add(rrset);
+        byName.computeIfAbsent(owner(state, rrset.name()), _ -> new ArrayList<>()).add(rrset);
       }
     }
     TransactRequest.Builder request = TransactRequest.newBuilder().setHeader(Store.HEADER);
     List<DomainName> changed = new ArrayList<>();
     byName.forEach((owner, entries) -> {
       NameState name = state.zones().at(owner);
-      request.addComparisons(unchanged(name));
+      request.addComparisons(unchanged(state, name));
       List<Rrset> changes = changes(name, entries);
+      changes.forEach(change -> refuseMaintained(state, name, change, changes));
       changes.forEach(change -> add(request.getThenBuilder(), owner, change));
       if (!changes.isEmpty()) {
         changed.add(owner);
@@ -141,8 +164,13 @@ record Patch(Store store, DomainName apex, List<Rrset> rrsets) {
     }
   }
 
-  private static Comparison.Builder unchanged(NameState name) {
+  /// An ALIAS whose target has no addresses leaves its name without records, so `exists` would not
+  /// notice that a plan has brought one.
+  private static Comparison.Builder unchanged(State state, NameState name) {
     Comparison.Builder comparison = Comparison.newBuilder().setName(name.owner().toString());
+    if (!name.isInUse() && state.has(Feature.IN_USE_COMPARISONS)) {
+      return comparison.setInUse(false);
+    }
     return name.endpoint()
         .filter(endpoint -> !endpoint.isRetired())
         .map(endpoint -> comparison.setGeneration(endpoint.live().generation()))
@@ -174,6 +202,30 @@ record Patch(Store store, DomainName apex, List<Rrset> rrsets) {
     }
     refuseIndirectLoss(name, shown, changes);
     return changes;
+  }
+
+  /// The store would accept a change of the DNSSEC records that the nodes make, and then drop it.
+  /// It keeps a DS only beside NS records, so the NS records after all `changes` count too.
+  private static void refuseMaintained(
+      State state, NameState name, Rrset change, List<Rrset> changes) {
+    RecordSets asked = change.records().map(RecordSets::of).orElse(RecordSets.NONE);
+    if (change.type().equals(RecordType.DS)) {
+      Optional<RecordSet> servers =
+          changes.stream()
+              .filter(it -> it.type().equals(RecordType.NS))
+              .findFirst()
+              .map(Rrset::records)
+              .orElseGet(() -> name.contents().find(RecordType.NS));
+      asked = servers.map(asked::with).orElse(asked);
+    }
+    RecordSets stored = ContentRules.asStored(state.zones(), new Writer.Direct(), name, asked);
+    if (!stored.find(change.type()).equals(change.records())) {
+      throw change
+          .field()
+          .invalid(
+              "the nodes maintain %s %s, because they sign its zone. Leave the record set out of the PATCH"
+                  .formatted(change.name(), TypeText.print(change.type())));
+    }
   }
 
   private static boolean isIdentical(Optional<RecordSet> one, Optional<RecordSet> other) {

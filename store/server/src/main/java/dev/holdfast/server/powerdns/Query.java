@@ -13,7 +13,8 @@ record Query(Map<String, List<String>> values) {
 
   /// Refuses all parameters but the `known` ones.
   static Query of(URI uri, String... known) {
-    Map<String, List<String>> values = new QueryStringDecoder(uri).parameters();
+    Map<String, List<String>> values =
+        QueryStringDecoder.builder().semicolonIsNormalChar(true).build(uri).parameters();
     for (String name : values.keySet()) {
       if (!List.of(known).contains(name)) {
         throw ApiError.refused(

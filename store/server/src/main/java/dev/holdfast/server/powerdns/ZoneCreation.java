@@ -7,6 +7,7 @@ import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import dev.holdfast.dns.zonefile.Problem;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
+import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.NewZone;
@@ -143,12 +144,14 @@ final class ZoneCreation {
             .setHeader(Store.HEADER)
             .setZone(apex.toString())
             .setSoa(fields)
-            .setSerial((int) serial);
+            .setSerial((int) serial)
+            .setOnlyNew(store.states().get().has(Feature.NEW_ZONE_IMPORTS));
     names.forEach((name, sets) -> request.addEndpoints(EndpointMessages.planned(name, sets)));
     return store.client().ask(ZoneServiceGrpc.getImportZoneMethod(), request.build()).getHeader();
   }
 
-  /// An import would write into a zone that exists.
+  /// Spares the log the plan of an import that would be refused. Before format 10, this is also the
+  /// only check that keeps the import out of an existing zone.
   private void refuseExisting(Store store) throws IOException {
     try {
       var _ = store.zone(apex);
