@@ -595,7 +595,7 @@ final class FailOverJudge {
       boolean hasDrained = values.stream().anyMatch(drained::contains);
       boolean isSpared =
           hasDrained
-              && answer.stream().noneMatch(this::isGood)
+              && answer.stream().filter(this::isGood).allMatch(this::mayAccompanySparedValue)
               && answer.stream().anyMatch(this::maySpare);
       boolean isOpen = !hasDrained && answer.stream().anyMatch(this::isGood);
       return switch (record.policy()) {
@@ -616,6 +616,19 @@ final class FailOverJudge {
       };
     }
 
+    /// The steps that ignore a drain also select the good members of the spared value's pool, and
+    /// `min-addresses` then adds values of the last answer.
+    private boolean mayAccompanySparedValue(String value) {
+      return record.poolsOf(client).stream().anyMatch(pool -> pool.contains(value))
+          || isAtMinimum();
+    }
+
+    private boolean isAtMinimum() {
+      int addresses =
+          name.answer(RecordType.A, client).size() + name.answer(RecordType.AAAA, client).size();
+      return type.isAddress() && addresses <= world.guards(name.owner()).minAddresses().orElse(0);
+    }
+
     /// Whether a guard forbids the removal of one more address. That excuses only an answer which
     /// has all good members of a pool, or the record's default answer or last answer if its policy
     /// asks for that. A move to another pool is no removal for `velocity`.
@@ -633,9 +646,7 @@ final class FailOverJudge {
         return false;
       }
       GuardSettings guards = world.guards(name.owner());
-      int ofClient =
-          name.answer(RecordType.A, client).size() + name.answer(RecordType.AAAA, client).size();
-      return ofClient <= guards.minAddresses().orElse(0)
+      return isAtMinimum()
           || record.pools().stream().anyMatch(pool -> pool.containsAll(answer))
               && guards.velocity().filter(this::isExhausted).isPresent();
     }

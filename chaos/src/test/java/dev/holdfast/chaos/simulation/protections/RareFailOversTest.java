@@ -464,4 +464,31 @@ public class RareFailOversTest {
 
     assertThat(run.addresses("n1")).containsExactly("127.9.1.1");
   }
+
+  /// The default answer is dead, so the drain spares the last working backend of the pool.
+  @Test
+  public void theMinimumKeepsABorrowedAddressBesideOneThatADrainSpares() {
+    Script run =
+        startWith(
+            1,
+            new Stated.Pooled(
+                30,
+                List.of(site(1, 2)),
+                site(3, 2),
+                "127.9.1.1",
+                Stated.Policy.FALLBACK,
+                "/health",
+                Catalogue.RISE,
+                new TreeMap<>()));
+    requireTwoAddresses(run);
+    drain(run, "127.9.1.2", false);
+    drain(run, "127.9.1.1", false);
+    kill(run, site(1, 1));
+
+    run.operator.send(new Command.Undrain(run.world.drains().getLast()));
+    run.agents.rest();
+
+    assertThat(run.judges.view().at(name("n1")).answer(RecordType.A, Stated.Client.ELSEWHERE))
+        .containsExactly("127.9.1.2", "127.9.3.1");
+  }
 }
