@@ -65,12 +65,22 @@ final class DeadEditJudge {
             act.overrides().stream().anyMatch(id -> world.lifts(id, Guards.DEAD_ANSWER, owner)))
         && !world.exempts(Situation.DEAD_STATIC_VALUES, isCheckedElsewhere)
         && !world.exempts(
+            Situation.DEAD_UNTIL_FAILOVER,
+            !act.written().contains(name.owner()) && canFailOver(name, type))
+        && !world.exempts(
             Situation.DEAD_BEFORE_EDIT,
             working.stream()
                 .allMatch(it -> !hasVerdict(was, it.type, it.text) && isExposed(act, name, it)))) {
       throw Property.FAIL_OVER.broken(
           "an edit turns a working answer into a dead one", was, name, world.dead());
     }
+  }
+
+  private boolean canFailOver(View.Name name, RecordType type) {
+    return !world.isFrozen(name.owner())
+        && name.wanted().get(type) instanceof Stated.Pooled record
+        && (record.policy() == Stated.Policy.FALLBACK ? record.values() : record.members())
+            .stream().anyMatch(value -> !world.isFoundDown(name.owner(), record.probe(value)));
   }
 
   /// Whether the clients have got their answer from another name, the target of an ALIAS or the

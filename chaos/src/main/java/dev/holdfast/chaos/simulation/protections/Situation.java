@@ -148,6 +148,9 @@ public enum Situation implements Counted {
   DEAD_BEFORE_EDIT(
       "edits whose new checks found the earlier values dead too",
       "Those values had no check, so the answer has not worked before either."),
+  DEAD_UNTIL_FAILOVER(
+      "aborts that handed a name back to a wildcard whose failover was due",
+      "The wildcard has a working backend, which the leader's next refresh selects."),
   DEAD_STATIC_VALUES(
       "edits to static values that only the checks of another name found dead",
       "Static values count as dead only if their name has checked or answered them."),

@@ -56,6 +56,7 @@ public class RareExemptionsTest {
           entry(Situation.UNCHECKED_PLAN_OF_PERSON, RareExemptionsTest::uncheckedPlanOfPerson),
           entry(Situation.UNCHECKED_UNDO, RareExemptionsTest::uncheckedUndo),
           entry(Situation.DEAD_BEFORE_EDIT, RareExemptionsTest::deadBeforeEdit),
+          entry(Situation.DEAD_UNTIL_FAILOVER, RareExemptionsTest::deadUntilFailover),
           entry(Situation.DEAD_STATIC_VALUES, RareExemptionsTest::deadStaticValues),
           entry(Situation.GAP_FILLED, RareExemptionsTest::gapFilled),
           entry(Situation.OTHER_EDIT_REFUNDED, RareExemptionsTest::otherEditRefunded),
@@ -213,6 +214,18 @@ public class RareExemptionsTest {
   private void deadBeforeEdit() {
     run.world.dead().addAll(site(1, 2));
     commit("n1", pool(site(1, 2)));
+  }
+
+  private void deadUntilFailover() {
+    commit("*.w", pool(site(2, 2), site(3, 2)));
+    run.operator.setStages(SHOP);
+    commit("a.w", fixed(2));
+    run.world.dead().addAll(site(2, 2));
+    run.agents.planner(0).check();
+    failGate();
+    run.agents.rest();
+    assertThat(run.judges.view().source(name("a.w")).addresses())
+        .containsExactlyElementsOf(site(3, 2));
   }
 
   private void deadStaticValues() {
