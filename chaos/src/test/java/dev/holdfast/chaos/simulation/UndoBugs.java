@@ -146,6 +146,10 @@ final class UndoBugs {
                 "false"),
             "fail-over"),
         of(
+            "aFailingGateSendsNoClientToAFrozenWildcardWhoseAnswerIsDead",
+            edit(WRITE + "HealthWaits.java", "state.has(Feature.FROZEN_WILDCARDS)", "false"),
+            "fail-over"),
+        of(
             "aFailingGateSendsNoClientToADeadWildcard",
             edit(
                 PROTOCOL + "protocol/write/HealthWaits.java",

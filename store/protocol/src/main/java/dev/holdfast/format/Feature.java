@@ -248,6 +248,9 @@ public enum Feature {
   /// The rollback of a plan does not undo a later deletion of a record set that the plan keeps.
   KEPT_TYPES_IN_ROLL_BACKS(10),
 
+  /// The abort by a gate expects no failover from a wildcard that an operator has frozen.
+  FROZEN_WILDCARDS(10),
+
   /// An abort deletes a new subtree even if it cannot restore some other name.
   ABORTED_SUBTREES(10),
 

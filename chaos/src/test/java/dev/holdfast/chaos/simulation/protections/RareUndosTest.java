@@ -608,6 +608,20 @@ public class RareUndosTest {
     assertThat(run.waiting()).isEmpty();
   }
 
+  @Test
+  public void aFailingGateSendsNoClientToAFrozenWildcardWhoseAnswerIsDead() {
+    commit("*.w", pooled(Stated.Policy.FAIL_OPEN, "127.9.5.1", List.of(site(2, 2), site(3, 2))));
+    run.operator.setStages(SHOP);
+    commit("a.w", fixed(2));
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("*.w")))));
+    run.world.dead().addAll(site(2, 2));
+    run.agents.rest();
+
+    failGate();
+
+    assertThat(run.addresses("a.w")).containsExactlyElementsOf(site(1, 2));
+  }
+
   private void letWildcardFailClosed() {
     run.operator.allowFailingClosed(List.of(SHOP));
     commit("*.w", pooled(Stated.Policy.FAIL_CLOSED, site(2, 1).getFirst(), List.of(site(2, 2))));

@@ -61,6 +61,17 @@ record HealthWaits(State state, Writer writer, long generation, NextEndpoint end
             .count();
   }
 
+  /// The answer of a wildcard after its next refresh. An operator's freeze stops that refresh.
+  private Answer comingAnswer(NameState wildcard) {
+    Answer refreshed = answers().refreshed(wildcard);
+    DomainName apex = wildcard.zone().orElseThrow().name();
+    return state.has(Feature.FROZEN_WILDCARDS)
+            && state.freezes().stoppingAll(apex, wildcard.owner()).isPresent()
+        ? new Answer(
+            wildcard.contents(), refreshed.facts(), refreshed.working(), refreshed.condition())
+        : refreshed;
+  }
+
   /// A plan also waits at a name while it would turn a working answer into a dead one, and the
   /// abort by a gate leaves such a name.
   Optional<Refusal> dead(Proposal proposal) {
@@ -70,8 +81,7 @@ record HealthWaits(State state, Writer writer, long generation, NextEndpoint end
     if (isCautiousAbort && next.isEmpty()) {
       return NewNames.wildcard(name, generation)
           .flatMap(it ->
-              DeadAnswers.refusal(
-                  state.zones(), answers(), name, it.wanted(), answers().refreshed(it)));
+              DeadAnswers.refusal(state.zones(), answers(), name, it.wanted(), comingAnswer(it)));
     }
     boolean isJudged =
         (isCautiousAbort || state.has(Feature.WORKING_ANSWERS) && writer instanceof Writer.OfPlan)
