@@ -23,18 +23,23 @@ public final class ZoneFileName {
   private static final Pattern WITH_PREFIX =
       Pattern.compile("db\\.(?<zone>.+)", Pattern.CASE_INSENSITIVE);
 
-  /// The numbers of a network, perhaps with a word that marks the file as a reverse one.
+  /// The numbers of a network, perhaps with a word that marks the file as a reverse one. `db-1` is
+  /// the name of a host, which may have a zone of its own.
   private static final Pattern NETWORK =
       Pattern.compile(
-          "(?i)(?:(?:rev|reverse|ptr|db)[._-])?"
+          "(?i)(?!db[_-]\\d+\\.?$)(?:(?:rev|reverse|ptr|db)[._-])?"
               + "(?:\\d[\\d._/-]*|(?:[\\da-f]\\.){3,}\\d|[\\da-f]+:[\\da-f:/_]*)"
               + "(?:[._-](?:rev|reverse|ptr|in-addr))?\\.?|reverse");
 
   /// The files that editors, merges, package managers and BIND leave behind, and hidden drafts.
   private static final Pattern LEFTOVER =
       Pattern.compile(
-          "[.#].*|.*(~|\\.((bak|old|orig)([._-]?\\d[\\d._-]*)?|rej|jnl|jbk|signed"
+          "[.#].*|.*(~|\\.(bak|old|orig|rej|jnl|jbk|signed"
               + "|(dpkg|ucf)-(old|new|dist|bak|tmp)|rpm(save|new|orig)|pac(save|new)))");
+
+  /// Copies with a number or a date, such as `eu.example.bak2`.
+  private static final Pattern NUMBERED =
+      Pattern.compile("(?:db\\.)?(?<zone>.*\\.(?:bak|old|orig)[._-]?\\d[\\d._-]*)");
 
   /// Endings of leftovers that are or could be top-level domains too.
   private static final Pattern TEMPORARY = Pattern.compile(".*\\.(save|swp|tmp|new)");
@@ -54,9 +59,23 @@ public final class ZoneFileName {
     return LEFTOVER.matcher(String.valueOf(file.getFileName())).matches();
   }
 
-  /// Like [#isLeftover], but also true for names such as `shop.new`, which may be those of zones.
+  /// Whether the file is a copy such as `db.eu.example.bak2`. This reads the file, because
+  /// `db.lab.old2` is no copy if it states the zone `lab.old2`.
+  public static boolean isNumberedCopy(Path file) {
+    Matcher numbered = NUMBERED.matcher(String.valueOf(file.getFileName()));
+    return numbered.matches()
+        && ZoneFileHead.of(file)
+            .zone()
+            .filter(stated -> zone(numbered.group("zone"), false).equals(Optional.of(stated)))
+            .isEmpty();
+  }
+
+  /// Like [#isLeftover], but also true for numbered copies, and for names such as `shop.new`, which
+  /// may be those of zones.
   public static boolean mayBeLeftover(Path file) {
-    return isLeftover(file) || TEMPORARY.matcher(String.valueOf(file.getFileName())).matches();
+    return isLeftover(file)
+        || isNumberedCopy(file)
+        || TEMPORARY.matcher(String.valueOf(file.getFileName())).matches();
   }
 
   /// Whether a name stands for a network, and so is never taken for a zone. Some people call the
@@ -81,9 +100,8 @@ public final class ZoneFileName {
     Matcher prefix = WITH_PREFIX.matcher(name);
     String stem = prefix.matches() ? prefix.group("zone") : name;
     // The ending of a leftover is no label, but corp.old may be a private zone.
-    return LEFTOVER.matcher(stem).matches() && !stem.matches("[^.]+\\.old")
-        ? Optional.empty()
-        : zone(stem, false);
+    boolean isCopy = LEFTOVER.matcher(stem).matches() || NUMBERED.matcher(stem).matches();
+    return isCopy && !stem.matches("[^.]+\\.old") ? Optional.empty() : zone(stem, false);
   }
 
   private static String withoutTxt(String name) {

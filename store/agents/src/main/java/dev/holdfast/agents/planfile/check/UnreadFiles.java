@@ -92,6 +92,7 @@ final class UnreadFiles {
         remarked.remove(entry.toString());
       }
       if (ZoneFileName.isLeftover(entry)
+          || ZoneFileName.isNumberedCopy(entry)
           || read.contains(real)
           || remarked.contains(entry.toString())) {
         continue;

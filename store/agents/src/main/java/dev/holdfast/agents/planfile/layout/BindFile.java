@@ -80,6 +80,11 @@ public final class BindFile {
         .formatted(zone);
   }
 
+  /// Whether the file is damaged, cannot be read, or lacks a file that it includes.
+  boolean isDamaged() {
+    return head.kind() == ZoneFileHead.Kind.BROKEN;
+  }
+
   /// The owner of the SOA, if the file is named after a network, or is a reverse file under another
   /// name than that of a reverse zone. Any other difference is more likely a typo or a stale copy.
   Optional<DomainName> zoneOfSoa() {
@@ -113,7 +118,10 @@ public final class BindFile {
   private boolean isConfirmed() {
     return head.zone()
         .map(name.zone()::equals)
-        .orElse(head.kind() == ZoneFileHead.Kind.SOA && isPlausible(name));
+        .orElseGet(() ->
+            head.kind() == ZoneFileHead.Kind.SOA
+                && isPlausible(name)
+                && !ZoneFileName.isNumberedCopy(file));
   }
 
   /// Returns empty if the file is, or may once have been, the file of its zone.
@@ -123,8 +131,11 @@ public final class BindFile {
     if (isConfirmed()) {
       return Optional.empty();
     }
-    boolean isDamaged = head.kind() == ZoneFileHead.Kind.BROKEN;
-    if (name.isNetwork() && isDamaged && readsSoaZones) {
+    SkippedFile quietly = new SkippedFile(file, Optional.empty());
+    if (ZoneFileName.isNumberedCopy(file)) {
+      return Optional.of(quietly);
+    }
+    if (name.isNetwork() && isDamaged() && readsSoaZones) {
       return Optional.empty();
     }
     // A file with the extension .zone is meant to be read, so what it states wrongly is an error.
@@ -135,7 +146,6 @@ public final class BindFile {
     }
     boolean isPlausible = isPlausible(name);
     boolean isShortDb = name.form() == PlanFileName.Form.DB && name.zone().labelCount() == 1;
-    SkippedFile quietly = new SkippedFile(file, Optional.empty());
     SkippedFile withWarning =
         new SkippedFile(file, Optional.of(because("the file is not read, because " + lack())));
     return switch (head.kind()) {
@@ -157,9 +167,7 @@ public final class BindFile {
   /// Why the file cannot be read as that of its zone. A broken file has no such problem, because
   /// reading it gives a better one, with its line.
   Optional<PlanProblem> problem() {
-    return isConfirmed() || head.kind() == ZoneFileHead.Kind.BROKEN
-        ? Optional.empty()
-        : Optional.of(because(lack()));
+    return isConfirmed() || isDamaged() ? Optional.empty() : Optional.of(because(lack()));
   }
 
   private String lack() {

@@ -30,7 +30,12 @@ final class SoaZones {
         List.of(String.valueOf(now.fileKey()), now.size(), now.lastModifiedTime());
     Known last = known.get(file);
     if (last == null || !last.version().equals(version)) {
-      last = new Known(version, new BindFile(file, name).zoneOfSoa());
+      BindFile read = new BindFile(file, name);
+      // New permissions or an included file repair it without a change of its version.
+      if (read.isDamaged()) {
+        return Optional.empty();
+      }
+      last = new Known(version, read.zoneOfSoa());
       known.put(file, last);
     }
     return last.zone();

@@ -186,6 +186,32 @@ class DirectoryLayoutTest {
   }
 
   @Test
+  void aZoneWhoseNameResemblesANetworkOrANumberedCopyIsRead() throws IOException {
+    write("db-1.zone", ZONE);
+    write("db_2.yaml", "'': {type: A, value: 192.0.2.1}");
+    write("db.lab.old2", "$ORIGIN lab.old2.\n" + ZONE);
+    write("db.eu.example.bak2", ZONE);
+    write("db.eu.example.old.1", "$ORIGIN eu.example.\n" + ZONE);
+    write("db.eu.example.orig-2026", "");
+
+    assertThat(read().zones())
+        .map(DomainName::toString)
+        .containsOnly("db-1.", "db_2.", "lab.old2.");
+    assertThat(PlanCheck.of(source()).warnings()).isEmpty();
+  }
+
+  @Test
+  void aReverseFileGetsItsZoneOnceItsMissingIncludeHasArrived() throws IOException {
+    Path file = write("db.192.0.2", "$ORIGIN 2.0.192.in-addr.arpa.\n$INCLUDE head.inc\n");
+    PlanLayout layout = new DirectoryLayout(bySoa());
+    assertThat(layout.zoneOfSoa(file)).isEmpty();
+
+    write("head.inc", ZONE);
+
+    assertThat(layout.zoneOfSoa(file)).contains(DomainName.of("2.0.192.in-addr.arpa."));
+  }
+
+  @Test
   void theOptionReadsNoLeftoverOrTemplateAndHidesNoMistake() throws IOException {
     List<String> endings = List.of(".dpkg-old", ".ucf-dist", ".rpmnew", ".bak2", ".tmp", ".j2");
     for (String ending : endings) {
