@@ -79,6 +79,19 @@ class LargeFilesIT {
     assertThat(run.out()).isEmpty();
   }
 
+  /// Its size is far below the limit of a configuration.
+  @Test
+  void aNamedConfIsRefusedBeforeMemoryRunsOut() throws Exception {
+    String text = "acl all {" + "a;".repeat(OCTETS / 20) + "};";
+
+    Run run = run("zone", "import", "" + Files.writeString(directory.resolve("named.conf"), text));
+
+    assertThat(run.err())
+        .contains("named.conf:1: it does not fit into the heap", "Nothing was imported.")
+        .doesNotContain("OutOfMemoryError", "\tat ");
+    assertThat(run.exitCode()).isEqualTo(1);
+  }
+
   private Path file(String name, String head, IntFunction<String> line) throws IOException {
     Path file = directory.resolve(name);
     try (Writer out = Files.newBufferedWriter(file)) {

@@ -14,12 +14,15 @@ final class BindCounterparts {
       "give each client a TSIG key and the role operator, with 'holdfast access token create --tsig'";
   private static final String NOTIFY = "list the secondaries in dns.notify";
   private static final String SOURCE = "add 'source ADDRESS' to the entries of dns.notify";
-  private static final String SIGNING = "sign each zone with 'holdfast zone sign'";
+  private static final String SIGNING =
+      "pass BIND's .private files to 'holdfast zone sign' with --ksk and --zsk; new keys would not match the parent's DS record";
 
   private static final Map<String, String> OPTIONS =
       Map.ofEntries(
           entry("allow-query", PRIVATE_ZONES),
+          entry("allow-query-on", PRIVATE_ZONES),
           entry("match-clients", PRIVATE_ZONES),
+          entry("match-destinations", PRIVATE_ZONES),
           entry(
               "allow-transfer",
               "list the addresses in dns.transfer_to, or give a key the role reader"),

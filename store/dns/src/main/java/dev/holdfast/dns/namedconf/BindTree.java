@@ -64,12 +64,17 @@ final class BindTree {
 
   private Optional<Move> move;
 
+  /// With a root that the user has named, there is nothing to decide, and [#named(String)] moves
+  /// each absolute path at once. Later it could not be told from a relative one below `home`.
+  private final boolean hasRoot;
+
   /// @param root the directory that stands for `/`, if the user has named one
   BindTree(Path configuration, Optional<Path> root) {
     this.configuration = configuration.toAbsolutePath().normalize();
     this.home = this.configuration.getParent();
     this.none = new Move(home, home);
     this.move = root.map(it -> new Move(home.getRoot(), it.toAbsolutePath().normalize()));
+    this.hasRoot = root.isPresent();
     this.directory = home;
   }
 
@@ -77,7 +82,7 @@ final class BindTree {
     directory = named(option);
   }
 
-  /// The path on BIND's machine.
+  /// The path on BIND's machine, or below the root that the user has named.
   Path named(Statement statement) {
     try {
       return named(statement.value());
@@ -89,7 +94,8 @@ final class BindTree {
   /// @throws InvalidRecordException if `name` is no path
   Path named(String name) {
     try {
-      return directory.resolve(name).normalize();
+      Path named = directory.resolve(name).normalize();
+      return hasRoot && Path.of(name).isAbsolute() ? move.orElseThrow().appliedTo(named) : named;
     } catch (InvalidPathException invalid) {
       throw new InvalidRecordException("the file's name is invalid: " + invalid.getReason());
     }
@@ -169,7 +175,7 @@ final class BindTree {
 
   /// Where a path of BIND's machine is here.
   Path located(Path named) {
-    if (move.isEmpty() || named.startsWith(home)) {
+    if (hasRoot || move.isEmpty() || named.startsWith(home)) {
       return named;
     }
     Move chosen = move.get();
@@ -180,7 +186,10 @@ final class BindTree {
 
   /// Whether the configuration is a copy, and yet `file` is read from where BIND has it.
   boolean isOutsideCopy(Path named) {
-    return description().isPresent() && !named.startsWith(home) && located(named).equals(named);
+    return !hasRoot
+        && description().isPresent()
+        && !named.startsWith(home)
+        && located(named).equals(named);
   }
 
   /// A sentence about the move, if there is one.

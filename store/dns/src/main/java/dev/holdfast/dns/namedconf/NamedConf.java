@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// A configuration of BIND, with all its includes.
 public final class NamedConf {
@@ -190,6 +191,9 @@ public final class NamedConf {
     private final List<LeftOut> leftOut = new ArrayList<>();
     private final Map<DomainName, FilePosition> seen = new HashMap<>();
 
+    /// The zones of each view that an `in-view` has named.
+    private final Map<String, Map<DomainName, Statement>> shared = new HashMap<>();
+
     void view(Statement view, boolean isChosen) {
       if (!isChosen || !isInternet(view)) {
         leave(
@@ -273,12 +277,15 @@ public final class NamedConf {
 
     private Statement inView(Statement reference, DomainName name) {
       String view = reference.value();
-      return Optional.ofNullable(views.get(view)).stream()
-          .flatMap(it -> zonesOf(it.block()).stream())
-          .filter(it -> name(it).equals(name))
-          .findFirst()
+      return Optional.ofNullable(shared.computeIfAbsent(view, this::zonesByName).get(name))
           .orElseThrow(
               () -> reference.invalid("there is no view %s with zone %s".formatted(view, name)));
+    }
+
+    private Map<DomainName, Statement> zonesByName(String view) {
+      return Optional.ofNullable(views.get(view)).stream()
+          .flatMap(it -> zonesOf(it.block()).stream())
+          .collect(Collectors.toMap(NamedConf::name, zone -> zone, (first, _) -> first));
     }
 
     private void leave(Statement statement, String what, String subject, String counterpart) {

@@ -4,6 +4,8 @@ import dev.holdfast.dns.namedconf.Tokens.Kind;
 import dev.holdfast.dns.namedconf.Tokens.Token;
 import dev.holdfast.dns.textfile.FileEncoding;
 import dev.holdfast.dns.zonefile.FilePosition;
+import dev.holdfast.dns.zonefile.HeapWatch;
+import dev.holdfast.dns.zonefile.OutOfHeapException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,6 +28,8 @@ final class StatementReader {
   static final int MAX_FILES = 100_000;
 
   private static final int MAX_BRACES = 32;
+
+  private static final int TOKENS_PER_HEAP_CHECK = 10_000;
 
   /// The kinds of blocks whose statements decide which zones are read from which files.
   private enum Scope {
@@ -65,6 +69,7 @@ final class StatementReader {
   private int bytes;
   private int files;
   private int braces;
+  private int tokensRead;
 
   private StatementReader(BindTree tree) {
     this.tree = tree;
@@ -72,7 +77,12 @@ final class StatementReader {
 
   /// @param tree learns the option `directory`, which applies to the includes after it
   static List<Statement> read(Path file, BindTree tree) {
-    return new StatementReader(tree).file(file, new FilePosition(file.toString(), 1), Scope.TOP);
+    FilePosition start = new FilePosition(file.toString(), 1);
+    try {
+      return new StatementReader(tree).file(file, start, Scope.TOP);
+    } catch (OutOfHeapException | OutOfMemoryError _) {
+      throw new InvalidNamedConfException(start, OutOfHeapException.reason());
+    }
   }
 
   /// @param named where the file is included
@@ -154,6 +164,9 @@ final class StatementReader {
       boolean beginsAnother =
           (words.size() > 1 || last.kind() == Kind.CLOSE)
               && scope.keywords.stream().anyMatch(next::isKeyword);
+      if (++tokensRead % TOKENS_PER_HEAP_CHECK == 0) {
+        HeapWatch.check();
+      }
       if (next.kind() == Kind.CLOSE
           || next.kind() == Kind.END
           || isAfterOwnBlock

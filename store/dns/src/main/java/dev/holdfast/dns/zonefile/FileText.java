@@ -23,10 +23,15 @@ final class FileText extends Reader {
   private static final int FIRST_OCTET = 0xdc80;
   private static final int LAST_OCTET = 0xdcff;
 
-  private record Format(int[] start, String refusal) {}
+  private record Format(int[] start, String refusal) {
+
+    Format(String start, String refusal) {
+      this(start.chars().toArray(), refusal);
+    }
+  }
 
   /// The first bytes of formats that people mistake for text files. Without this check, such a file
-  /// would give an error for each line.
+  /// would give an error for each line, and the errors of a private key would quote it.
   private static final List<Format> NO_TEXT =
       List.of(
           new Format(new int[] {0x1f, 0x8b}, "it is compressed with gzip; unpack it first"),
@@ -40,10 +45,15 @@ final class FileText extends Reader {
               "it is an office document; save it as plain text"),
           new Format(new int[] {'{', '\\', 'r', 't'}, "it is rich text; save it as plain text"),
           new Format(new int[] {'%', 'P', 'D', 'F'}, "it is a PDF; save its content as plain text"),
+          new Format("Private-key-format:", "it is a private key, and has no records"),
+          new Format("-----BEGIN ", "it is a key or a certificate, and has no records"),
           new Format(
               new int[] {0, 0, 0, 2},
               "it is in BIND's raw format; write it as text with:"
                   + " named-compilezone -f raw -F text -o TEXTFILE ZONE FILE"));
+
+  private static final int LONGEST_START =
+      NO_TEXT.stream().mapToInt(it -> it.start().length).max().orElseThrow();
 
   private final InputStream in;
   private final ByteBuffer octets = ByteBuffer.allocate(1 << 14);
@@ -54,7 +64,7 @@ final class FileText extends Reader {
   FileText(InputStream in) throws IOException {
     this.in = in;
     octets.flip();
-    while (octets.remaining() < 4 && !ended) {
+    while (octets.remaining() < LONGEST_START && !ended) {
       fill();
     }
     byte[] start = Arrays.copyOf(octets.array(), octets.limit());

@@ -27,7 +27,8 @@ public final class HeapWatch extends FilterInputStream {
     return super.read(buffer, offset, length);
   }
 
-  private static void check() {
+  /// @throws OutOfHeapException if the heap is nearly full
+  public static void check() {
     if (Heap.now().isFilledTo(MAX_USED)) {
       throw new OutOfHeapException();
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
+import dev.holdfast.dns.zonefile.ZoneFileReader;
+import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -12,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +123,39 @@ class NamedConfTest {
   }
 
   @Test
+  void theRootAppliesToTheFilesBesideAConfigurationOutsideOfIt() throws IOException {
+    Path etc = directory.resolve("etc");
+    String inRoot = "chroot" + etc;
+    write("etc/local", zone("stale", "db.stale"));
+    write(inRoot + "/local", zone("a", etc + "/db.a") + zone("b", "db.b"));
+    Path file = write("etc/named.conf", "include \"%s/local\";".formatted(etc));
+
+    NamedConf.Selection selection =
+        NamedConf.read(file, Optional.of(directory.resolve("chroot"))).select(Optional.empty());
+
+    assertThat(selection.zones())
+        .map(PrimaryZone::file)
+        .containsExactly(directory.resolve(inRoot + "/db.a"), etc.resolve("db.b"));
+    assertThat(selection.notes()).singleElement().asString().contains("in / are read from");
+  }
+
+  /// A search of the other view for each zone would take hours.
+  @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aViewMayShareTheZonesOfAHoster() throws IOException {
+    StringBuilder own = new StringBuilder("view own {");
+    StringBuilder shared = new StringBuilder("}; view shared {");
+    for (int i = 0; i < 50_000; i++) {
+      own.append(zone("z" + i, "db"));
+      shared.append("zone z").append(i).append(" { in-view own; };");
+    }
+    Path file = write("named.conf", own.append(shared).append("};").toString());
+
+    assertThat(NamedConf.read(file, Optional.empty()).select(Optional.of("shared")).zones())
+        .hasSize(50_000);
+  }
+
+  @Test
   void aStaleFileBesideTheConfigurationDoesNotReplaceTheOneThatBindUses() throws IOException {
     write("etc/db.a", "stale");
     Path used = write("var/db.a", RECORDS);
@@ -133,7 +170,7 @@ class NamedConfTest {
             "named.conf",
             """
             options { recursion no; allow-transfer { none; }; allow-query { any; }; version "x"; };
-            zone "a" { type primary; file "a"; allow-query { 10/8; }; update-policy local; };
+            zone "a" { type primary; file "a"; allow-query-on { 10/8; }; allow-query { 10/8; }; update-policy local; };
             zone "b" { type slave; masters { 192.0.2.1; }; };
             """
                 + KEY);
@@ -142,6 +179,7 @@ class NamedConfTest {
         .extracting(it -> "%d %s %s".formatted(it.position().line(), it.what(), it.subject()))
         .containsExactly(
             "1 version ",
+            "2 allow-query-on a.",
             "2 allow-query a.",
             "2 update-policy a.",
             "3 zones of type slave b.",
@@ -231,6 +269,19 @@ class NamedConfTest {
             assertThatThrownBy(zone::read)
                 .isInstanceOfAny(InvalidNamedConfException.class, InvalidZoneFileException.class)
                 .hasMessageContaining("has a key")
+                .hasMessageNotContaining(SECRET));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Private-key-format: v1.3\nPrivateKey: ", "-----BEGIN PRIVATE KEY-----\nx "})
+  void aPrivateKeyIsNotQuotedWithoutAConfigurationEither(String start) throws IOException {
+    Path key = write("k.private", start + SECRET + "\n");
+
+    assertThat(List.of(key, write("db.b", RECORDS + "$INCLUDE k.private\n")))
+        .allSatisfy(file ->
+            assertThatThrownBy(() -> ZoneFileReader.read(file, DomainName.of("b.")))
+                .hasMessageContaining("has no records")
                 .hasMessageNotContaining(SECRET));
   }
 
