@@ -6,6 +6,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -47,6 +48,13 @@ public final class ExposedCopies implements AutoCloseable {
     final long privateSinceNanos = System.nanoTime();
     long answeredNanos = privateSinceNanos;
     Optional<Serial> serial = Optional.empty();
+
+    /// A secondary may refuse queries from other addresses, which would look as if it had no copy.
+    final Optional<InetAddress> source;
+
+    Copy(Optional<InetAddress> source) {
+      this.source = source;
+    }
   }
 
   private final Supplier<Zones> zones;
@@ -57,7 +65,7 @@ public final class ExposedCopies implements AutoCloseable {
   /// The copy that is asked for next comes first.
   private final SequencedMap<Key, Copy> copies = new LinkedHashMap<>();
 
-  private Function<DomainName, List<InetSocketAddress>> notified = _ -> List.of();
+  private Function<DomainName, List<SecondaryAddress>> notified = _ -> List.of();
   private volatile boolean closed;
 
   /// @param active whether this node is the one that asks
@@ -77,10 +85,12 @@ public final class ExposedCopies implements AutoCloseable {
   ///
   /// @param nowNotified the secondaries that this configuration lets the leader notify of a zone
   public synchronized void reconfigure(
-      PrivateZones privateZones, Function<DomainName, List<InetSocketAddress>> nowNotified) {
+      PrivateZones privateZones, Function<DomainName, List<SecondaryAddress>> nowNotified) {
     for (DomainName apex : privateZones.apexes()) {
       if (zones.get().find(apex).isPresent()) {
-        notified.apply(apex).forEach(it -> copies.putIfAbsent(new Key(apex, it), new Copy()));
+        notified
+            .apply(apex)
+            .forEach(it -> copies.putIfAbsent(new Key(apex, it.address()), new Copy(it.source())));
       }
     }
     copies
@@ -108,7 +118,9 @@ public final class ExposedCopies implements AutoCloseable {
         .ifPresent(zone -> {
           copies.putLast(key, next.getValue());
           client
-              .soa(zone, new SecondaryAddress(key.address(), Optional.empty()))
+              .soa(
+                  zone,
+                  new SecondaryAddress(key.address(), Optional.empty(), next.getValue().source))
               .whenComplete((soa, failure) -> answered(key, zone, soa, failure));
         });
     return pause.compareTo(MIN_PAUSE) < 0 ? MIN_PAUSE : pause;

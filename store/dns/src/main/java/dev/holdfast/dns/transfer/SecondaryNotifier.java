@@ -25,10 +25,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,6 +57,9 @@ import java.util.function.Supplier;
 ///
 /// Announcements come last, or else a dead secondary with thousands of zones would delay every
 /// change at the others. They have a queue of their own, so the queries keep their schedule.
+///
+/// Queries have no rate limit, but only so many may be in flight to one secondary. Each holds a
+/// socket, and a new leader with 100 000 zones would otherwise use up its file descriptors.
 public final class SecondaryNotifier implements AutoCloseable {
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -77,6 +82,8 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// failing, a query goes out together with a NOTIFY after this time.
   private static final long MAX_UNASKED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private static final int MAX_QUERIES_IN_FLIGHT = 256;
+
   private final Supplier<Zones> zones;
   private final BooleanSupplier active;
   private final Function<DomainName, List<SecondaryAddress>> secondaries;
@@ -94,6 +101,10 @@ public final class SecondaryNotifier implements AutoCloseable {
               .thenComparing(entry -> entry.id));
 
   private final SequencedMap<Entry, CompletableFuture<Notified>> requested = new LinkedHashMap<>();
+
+  /// By [Entry#host]. A secondary is here only while it has queries.
+  private final Map<String, Queries> queries = new HashMap<>();
+
   private final Thread thread;
   private Zones last = Zones.NONE;
   private long nextNotify = System.nanoTime();
@@ -122,6 +133,12 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// @param problem empty if the secondary has acknowledged the message
   public record Notified(InetSocketAddress address, Serial serial, String problem) {}
 
+  /// The queries to one secondary.
+  private static final class Queries {
+    private final SequencedSet<Entry> waiting = new LinkedHashSet<>();
+    private int inFlight;
+  }
+
   /// One zone at one secondary.
   private static final class Entry {
     private final String id;
@@ -149,6 +166,10 @@ public final class SecondaryNotifier implements AutoCloseable {
     /// Has the host as it is listed, so that an entry outlives the addresses of its host name.
     static String id(DomainName zone, SecondaryAddress address) {
       return zone + " " + HostAndPort.of(address.address());
+    }
+
+    String host() {
+      return id.substring(id.indexOf(' ') + 1);
     }
 
     long due() {
@@ -238,6 +259,8 @@ public final class SecondaryNotifier implements AutoCloseable {
         send(entry, now);
       }
     }
+    queries.values().forEach(this::sendWaiting);
+    queries.values().removeIf(it -> it.inFlight == 0 && it.waiting.isEmpty());
     while (!announcements.isEmpty() && mayNotify(now)) {
       Entry entry = announcements.removeFirst();
       if (isStillListed(entry)) {
@@ -330,6 +353,7 @@ public final class SecondaryNotifier implements AutoCloseable {
     entries.remove(entry.id);
     due.remove(entry);
     announcements.remove(entry);
+    Optional.ofNullable(queries.get(entry.host())).ifPresent(it -> it.waiting.remove(entry));
     CompletableFuture<Notified> unsent = requested.remove(entry);
     if (unsent != null) {
       unsent.complete(
@@ -356,11 +380,22 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
     if (ask) {
       entry.asked = now;
-      var query =
-          catalogLimit.apply(zone.name()).isPresent()
-              ? client.catalogSoa(zone, entry.address)
-              : client.soa(zone, entry.address);
-      query.whenComplete((soa, failure) -> answered(entry, soa, failure));
+      queries.computeIfAbsent(entry.host(), _ -> new Queries()).waiting.add(entry);
+    }
+  }
+
+  private void sendWaiting(Queries ofHost) {
+    while (ofHost.inFlight < MAX_QUERIES_IN_FLIGHT && !ofHost.waiting.isEmpty()) {
+      Entry entry = ofHost.waiting.removeFirst();
+      if (isStillListed(entry)) {
+        Zone zone = entry.copy.zone();
+        var query =
+            catalogLimit.apply(zone.name()).isPresent()
+                ? client.catalogSoa(zone, entry.address)
+                : client.soa(zone, entry.address);
+        ofHost.inFlight++;
+        query.whenComplete((soa, failure) -> answered(ofHost, entry, soa, failure));
+      }
     }
   }
 
@@ -392,7 +427,8 @@ public final class SecondaryNotifier implements AutoCloseable {
   }
 
   private synchronized void answered(
-      Entry entry, SecondaryClient.AnsweredSoa soa, Throwable failure) {
+      Queries ofHost, Entry entry, SecondaryClient.AnsweredSoa soa, Throwable failure) {
+    ofHost.inFlight--;
     if (entries.get(entry.id) != entry) {
       return;
     }

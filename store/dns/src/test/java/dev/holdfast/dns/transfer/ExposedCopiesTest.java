@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +58,7 @@ class ExposedCopiesTest {
     makePrivate();
     awaitListed();
 
-    copies.reconfigure(PrivateZones.NONE, _ -> List.of(secondary.address()));
+    copies.reconfigure(PrivateZones.NONE, _ -> listed(secondary));
 
     assertThat(copies.secondaries()).isEmpty();
   }
@@ -67,8 +68,8 @@ class ExposedCopiesTest {
   @Test
   void aSecondaryDoesNotLearnTheNameOfAZoneThatWasPrivateBeforeItsCreation() {
     zones = Zones.NONE;
-    copies.reconfigure(PrivateZones.NONE, _ -> List.of(stranger.address()));
-    copies.reconfigure(PRIVATE, _ -> List.of(secondary.address()));
+    copies.reconfigure(PrivateZones.NONE, _ -> listed(stranger));
+    copies.reconfigure(PRIVATE, _ -> listed(secondary));
     zones = WITH_ZONE;
 
     copies.reconfigure(PRIVATE, _ -> List.of());
@@ -76,8 +77,25 @@ class ExposedCopiesTest {
     assertThat(awaitListed()).containsExactly(secondary.address());
   }
 
+  @Test
+  void aSecondaryIsAskedFromTheSourceAddressOfItsEntry() {
+    InetAddress source = InetAddress.ofLiteral("127.0.0.2");
+    SecondaryAddress entry =
+        new SecondaryAddress(secondary.address(), Optional.empty(), Optional.of(source));
+    copies.reconfigure(PrivateZones.NONE, _ -> List.of(entry));
+    copies.reconfigure(PRIVATE, _ -> List.of());
+
+    awaitListed();
+
+    assertThat(secondary.lastSender()).isEqualTo(source);
+  }
+
+  private static List<SecondaryAddress> listed(RecordingSecondary one) {
+    return List.of(new SecondaryAddress(one.address(), Optional.empty()));
+  }
+
   private void makePrivate() {
-    copies.reconfigure(PrivateZones.NONE, _ -> List.of(secondary.address()));
+    copies.reconfigure(PrivateZones.NONE, _ -> listed(secondary));
     copies.reconfigure(PRIVATE, _ -> List.of());
   }
 

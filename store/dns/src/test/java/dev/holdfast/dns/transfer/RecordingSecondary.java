@@ -10,6 +10,7 @@ import java.net.SocketException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -37,7 +38,9 @@ final class RecordingSecondary implements AutoCloseable {
       new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
   private final List<Message> notifies = new CopyOnWriteArrayList<>();
   private final Thread thread = Thread.ofVirtual().unstarted(this::run);
+  private final AtomicInteger dropped = new AtomicInteger();
   private volatile long serial;
+  private volatile InetAddress lastSender;
 
   RecordingSecondary(long serial) throws SocketException {
     this.serial = serial;
@@ -56,13 +59,23 @@ final class RecordingSecondary implements AutoCloseable {
     return notifies;
   }
 
+  int droppedQueries() {
+    return dropped.get();
+  }
+
+  InetAddress lastSender() {
+    return lastSender;
+  }
+
   private void run() {
     try {
       while (true) {
         DatagramPacket packet = new DatagramPacket(new byte[512], 512);
         socket.receive(packet);
+        lastSender = packet.getAddress();
         Message request = new Message(Arrays.copyOf(packet.getData(), packet.getLength()));
         if (serial == SILENT && request.getHeader().getOpcode() == Opcode.QUERY) {
+          dropped.incrementAndGet();
           continue;
         }
         byte[] response = answer(request).toWire();

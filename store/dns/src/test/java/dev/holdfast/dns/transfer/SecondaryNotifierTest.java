@@ -157,12 +157,8 @@ class SecondaryNotifierTest {
   @Test
   void announcementsKeepTheRateLimitAndLetAChangePass() throws Exception {
     try (RecordingSecondary lacking = new RecordingSecondary(RecordingSecondary.NO_ZONE)) {
-      Zones many = atSerial(1);
-      Zone model = many.all().iterator().next();
-      for (int i = 0; i < 600; i++) {
-        DomainName name = DomainName.of("a%d.".formatted(i));
-        many = many.with(Zone.create(name, model.soa(), 0, FloorsBelow.NONE));
-      }
+      Zones many = manyZones();
+      Zone model = many.find(ZONE).orElseThrow();
       long start = System.nanoTime();
       others.set(List.of(new SecondaryAddress(lacking.address(), Optional.empty())));
       zones.set(many);
@@ -174,6 +170,34 @@ class SecondaryNotifierTest {
       long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
       assertThat(announced).isLessThan(500).isLessThanOrEqualTo(20 * (int) (seconds + 2) + 1);
     }
+  }
+
+  /// Each query holds a socket until its timeout of 2 s.
+  @Test
+  void aSilentSecondaryGetsALimitedNumberOfQueriesAtATime() throws Exception {
+    try (RecordingSecondary silent = new RecordingSecondary(RecordingSecondary.SILENT)) {
+      long start = System.nanoTime();
+      others.set(List.of(new SecondaryAddress(silent.address(), Optional.empty())));
+      zones.set(manyZones());
+
+      await().atMost(TestTimeouts.WAIT).until(() -> silent.droppedQueries() > 256);
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
+
+      silent.setSerial(1);
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .until(() -> notifier.secondaries().stream().allMatch(it -> it.serial().isPresent()));
+    }
+  }
+
+  private static Zones manyZones() {
+    Zones many = atSerial(1);
+    Zone model = many.all().iterator().next();
+    for (int i = 0; i < 600; i++) {
+      DomainName name = DomainName.of("a%d.".formatted(i));
+      many = many.with(Zone.create(name, model.soa(), 0, FloorsBelow.NONE));
+    }
+    return many;
   }
 
   @Test

@@ -76,7 +76,8 @@ public final class Secondaries {
   }
 
   public static void reconfigure(ExposedCopies copies, NodeConfig config) {
-    copies.reconfigure(config.dns().clients().privateZones(), addresses(() -> config));
+    copies.reconfigure(
+        config.dns().clients().privateZones(), new Secondaries(config, new SecondaryHosts())::of);
   }
 
   /// Lets `notifier` follow a changed configuration. It needs no thread until there is a secondary.
