@@ -39,7 +39,7 @@ record CopyManual(Path root, Path target) {
     var manual = new CopyManual(Path.of(arguments[0]).toRealPath(), Path.of(arguments[1]));
     for (String part : PARTS) {
       try (var files = Files.walk(manual.root.resolve(part))) {
-        for (Path file : files.filter(Files::isRegularFile).filter(manual::isCopied).toList()) {
+        for (Path file : files.filter(CopyManual::isPlainFile).filter(manual::isCopied).toList()) {
           manual.copy(file);
         }
       }
@@ -49,6 +49,11 @@ record CopyManual(Path root, Path target) {
   private boolean isCopied(Path file) {
     Path path = root.relativize(file);
     return PARTS.stream().anyMatch(path::startsWith) && !path.startsWith(BUILT);
+  }
+
+  /// A symbolic link keeps an old path working in a clone. Its copy would be a file without effect.
+  private static boolean isPlainFile(Path file) {
+    return Files.isRegularFile(file) && !Files.isSymbolicLink(file);
   }
 
   private void copy(Path file) throws IOException {

@@ -100,6 +100,13 @@ class ReleasedSurfaceTest {
     assertThat(released(file)).filteredOn(line -> !today.get(file).contains(line)).isEmpty();
   }
 
+  /// They bind-mount this path, so without it they could not start again after `git pull`.
+  @Test
+  void theContainersOfReleaseFiveFindTheirSettingsInAClone() {
+    assertThat(TREE.resolve("docs/deploy/compose-node.yaml"))
+        .hasSameTextualContentAs(TREE.resolve("docs/deploy/config/node.yaml"));
+  }
+
   @Test
   void unionContainsEveryRelease() throws IOException {
     assertThat(recordedReleases())
