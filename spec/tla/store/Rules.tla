@@ -100,7 +100,7 @@ ASSUME Without \subseteq
       "return ends mark" }
     \cup
     { "permitted in write", "scope heeded", "deny by default",
-      "last admin stays", "enabler is admin" }
+      "last admin stays", "enabler is admin", "override needs operator" }
     \cup
     { "all servers first", "this version", "signatures first", "past TTLs count",
       "key first", "old signatures end", "TTLs capped", "parent asked",
