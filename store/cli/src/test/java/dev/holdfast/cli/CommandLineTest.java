@@ -138,6 +138,7 @@ class CommandLineTest {
         .containsSubsequence(
             "Holdfast answers DNS",
             "\n  records get ",
+            "\n  records add ",
             "\n  records put ",
             "\n  records delete ",
             "\n  plan diff ",

@@ -35,6 +35,7 @@ import dev.holdfast.cli.override.OverrideCommands;
 import dev.holdfast.cli.plan.DiffPlan;
 import dev.holdfast.cli.plan.PlanCommands;
 import dev.holdfast.cli.plan.RollBack;
+import dev.holdfast.cli.records.AddValues;
 import dev.holdfast.cli.records.DeleteRecords;
 import dev.holdfast.cli.records.GetRecords;
 import dev.holdfast.cli.records.GiveBack;
@@ -123,6 +124,7 @@ final class Holdfast {
             "Everyday tasks",
             List.of(
                 new Nested(RecordCommands.class, GetRecords.class),
+                new Nested(RecordCommands.class, AddValues.class),
                 new Nested(RecordCommands.class, PutRecords.class),
                 new Nested(RecordCommands.class, DeleteRecords.class),
                 new Nested(PlanCommands.class, DiffPlan.class),

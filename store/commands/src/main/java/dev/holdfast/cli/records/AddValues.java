@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast records add eu.example. TXT 'site-verification=4f1c'",
       "  holdfast records add api.eu.example. 5m A 192.0.2.3 --reason 'a third server'"
     })
-final class AddValues extends ValueEdit {
+public final class AddValues extends ValueEdit {
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The DNS name.")
   private String name;
