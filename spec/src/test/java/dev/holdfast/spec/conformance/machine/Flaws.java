@@ -83,8 +83,14 @@ record Flaws(State state, InitialState setting) {
           new Command.RollBack(selection, destination, overrides, freeze);
       case Command.DeleteRecordSets(var deletions, var expectations, var _) ->
           new Command.DeleteRecordSets(deletions, expectations, overrides);
-      case Command.ImportZone(var zone, var soa, var serial, long generation, var _) ->
-          new Command.ImportZone(zone, soa, serial, generation, overrides);
+      case Command.ImportZone(
+              var zone,
+              var soa,
+              var serial,
+              long generation,
+              var _,
+              boolean onlyNew) ->
+          new Command.ImportZone(zone, soa, serial, generation, overrides, onlyNew);
       case Command.DeleteZone(var zone, var _) -> new Command.DeleteZone(zone, overrides);
       default -> throw new IllegalArgumentException(command + " brings no override");
     };
