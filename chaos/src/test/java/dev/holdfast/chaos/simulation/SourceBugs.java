@@ -131,6 +131,10 @@ final class SourceBugs {
             "retirement",
             edit(MOVES, "state.has(Feature.ROLLED_BACK_RETURNS)", "false")),
         ScriptedBugs.of(
+            "aHeadIsRolledBackIfARollBackKeepsOutThePlanOfAnotherPlanner",
+            "fully applied",
+            edit(LIVENESS, "after.has(Feature.ROLLED_BACK_RETURNS)", "false")),
+        ScriptedBugs.of(
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
             "retirement",
             edit(SOURCES + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));

@@ -214,7 +214,8 @@ public enum Feature {
   /// hiding those records.
   HIDDEN_PARENT_RECORDS(10),
 
-  /// The delay of retirements stops when a name that was rolled back returns to the files.
+  /// A head is not fully applied, and the delay of retirements stops, when a name that was rolled
+  /// back returns to the files, whichever plan brings it.
   ROLLED_BACK_RETURNS(10),
 
   /// A person's plan waits for new checks also if only the clients of one rule would lose a healthy

@@ -20,6 +20,7 @@ import dev.holdfast.record.RecordType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -256,6 +257,29 @@ public class RareDeliveriesTest {
     restFor(Duration.ofMinutes(1));
     assertThat(live("o1")).isEqualTo(address(2));
     assertThat(live("o2")).isEqualTo(RecordSets.NONE);
+  }
+
+  /// The order of seed 101001045. After the cleanup, only the rejection tells of the rollback.
+  @Test
+  public void aHeadIsRolledBackIfARollBackKeepsOutThePlanOfAnotherPlanner() {
+    begin(GIT, 1);
+    long firstPlan = store.state().lastGeneration();
+    red.commit(RED::swapWildcard);
+    deliver(0);
+    agents.enact();
+    operator.rollBack(new Command.Selection.LiveFrom(firstPlan));
+    agents.round();
+    operator.send(new Command.CleanUp(1, Duration.ofHours(1), Optional.of(Duration.ZERO)));
+    assertThat(store.state().zones().at(RED.name("b.w")).endpoint()).isEmpty();
+
+    red.revert();
+    agents.addMachine(red, true);
+    deliver(1);
+    agents.machines.removeLast();
+    deliver(0);
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("b.w")).isEqualTo(RecordSets.NONE);
+    assertThat(live("*.w")).isEqualTo(address(2));
   }
 
   @Test

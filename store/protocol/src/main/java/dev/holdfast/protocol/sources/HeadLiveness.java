@@ -201,11 +201,13 @@ public final class HeadLiveness {
           .withRolledBack(stored.rolledBack().plus(owner, change.revision()))
           .markedDirty(change);
     }
-    if (isOfSource
+    if ((isOfSource || (command.enactedPlan() > 0 && after.has(Feature.ROLLED_BACK_RETURNS)))
         && is.provenance() instanceof Provenance.ByHand edit
         && !stored.rolledBack().containsKey(owner)
         && !after.rejections().against(owner, edit.wanted()).isEmpty()) {
-      return stored.withRolledBack(stored.rolledBack().plus(owner, change.revision()));
+      // A rollback keeps the plan's value out. Only a plan of the source has stopped the clock.
+      SourceZone held = stored.withRolledBack(stored.rolledBack().plus(owner, change.revision()));
+      return isOfSource ? held : held.markedDirty(change);
     }
     if (stored.rolledBack().containsKey(owner) && (!isByHand || isCorrected(was, is))) {
       SourceZone released = stored.withRolledBack(stored.rolledBack().minus(owner));
