@@ -209,7 +209,8 @@ final class LimitJudge {
             .allMatch(type -> next.get(type) instanceof Stated.Kept);
   }
 
-  /// No guard and no stage holds up files that take the last edit of a name back.
+  /// No budget, no guard on removals and no stage holds up files that take the last edit of a name
+  /// back.
   ///
   /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
   ///   files or without addresses
@@ -237,11 +238,28 @@ final class LimitJudge {
               && !world.exempts(Situation.RETURN_GIVEN_BACK, givenBack.contains(owner))
               && !world.exempts(Situation.RETURN_BEHIND_PERSON, waitsForPerson.test(owner))
               && !world.exempts(
-                  Situation.RETURN_TO_DEAD,
-                  DeadEditJudge.hasDeadValue(world, view, owner, entry))) {
+                  Situation.RETURN_TO_DEAD, DeadEditJudge.hasDeadValue(world, view, owner, entry))
+              && !world.exempts(
+                  Situation.RETURN_TO_SMALL_TARGET, hasSmallTarget(view, owner, entry))) {
             throw Property.PROGRESS.broken("a return is held up", view.at(owner), entry);
           }
         });
+  }
+
+  /// Whether a CNAME or an ALIAS leads some client to fewer addresses than the name must have.
+  private boolean hasSmallTarget(View view, DomainName owner, Map<RecordType, Stated> entry) {
+    int least = world.guards(owner).minAddresses().orElse(0);
+    Stream<String> targets =
+        entry.get(RecordType.A) instanceof Stated.Alias alias
+            ? Stream.of(alias.target())
+            : Stream.ofNullable(entry.get(RecordType.CNAME)).flatMap(it -> it.values().stream());
+    return targets.anyMatch(target ->
+        Stream.of(Stated.Client.values())
+            .anyMatch(client ->
+                Catalogue.FAMILIES.stream()
+                        .mapToInt(family -> world.resolve(view, target, family, client).size())
+                        .sum()
+                    < least));
   }
 
   private boolean isOverruled(DomainName owner, PlanFiles files) {

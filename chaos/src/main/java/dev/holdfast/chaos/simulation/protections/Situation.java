@@ -233,6 +233,9 @@ public enum Situation implements Counted {
   RETURN_TO_DEAD(
       "returns of the files that wait for dead backends",
       "The rule dead-answer applies to every plan."),
+  RETURN_TO_SMALL_TARGET(
+      "returns of the files to a target with too few addresses that wait",
+      "The guard min-addresses applies to every plan."),
   RETURN_TO_NOTHING(
       "returns of the files to an empty entry that wait",
       "The rule never-empty applies to every plan."),

@@ -67,6 +67,7 @@ public class RareExemptionsTest {
           entry(Situation.RETURN_GIVEN_BACK, RareExemptionsTest::returnGivenBack),
           entry(Situation.RETURN_BEHIND_PERSON, RareExemptionsTest::returnBehindPerson),
           entry(Situation.RETURN_TO_DEAD, RareExemptionsTest::returnToDead),
+          entry(Situation.RETURN_TO_SMALL_TARGET, RareExemptionsTest::returnToSmallTarget),
           entry(Situation.RETURN_OF_RETIRED, RareExemptionsTest::returnOfRetired),
           entry(Situation.LOSS_UNCOUNTED, RareExemptionsTest::lossUncounted),
           entry(Situation.ROLLBACK_WOULD_EMPTY, RareExemptionsTest::rollbackWouldEmpty),
@@ -298,6 +299,18 @@ public class RareExemptionsTest {
     commit("n1", pool(site(2, 2)));
     run.world.dead().addAll(site(1, 2));
     commit("n1", pool(site(1, 2)));
+  }
+
+  /// The order of seed 103001842.
+  private void returnToSmallTarget() {
+    commit("n1", fixed(1));
+    for (String target : List.of("n1", "n2")) {
+      run.writeCname("www", target);
+      run.agents.rest();
+    }
+    requireTwoAddresses();
+    run.writeCname("www", "n1");
+    run.agents.rest();
   }
 
   private void returnOfRetired() {
