@@ -51,7 +51,7 @@ class SeededRunIT {
   /// The audit log loses the reasons that clients give.
   private static final Edit WITHOUT_REASONS =
       SeededBug.edit(
-          "protocol/src/main/java/dev/holdfast/protocol/Protocol.java",
+          "protocol/src/main/java/dev/holdfast/protocol/Auditing.java",
           "reason(after, request),",
           "\"\",");
 
