@@ -4,7 +4,8 @@
 (* forward zone and the reverse zone have a head each, and one commit      *)
 (* moves both. The reverse head is then fully applied at once, while the   *)
 (* edit of the host may wait or be rolled back. So the retirement of the   *)
-(* PTR record has to look at the host.                                     *)
+(* PTR record has to look at the host. A third commit may bring the old    *)
+(* address back, and reach the forward zone before the reverse zone.       *)
 (*                                                                         *)
 (* Both zones may retire names. The delay of retirement has passed         *)
 (* whenever the leader acts.                                               *)
@@ -12,7 +13,7 @@
 EXTENDS SourceRules
 
 VARIABLES
-    commit,      \* "first", or what the second commit does; see Commit
+    commit,      \* "first", or what the last commit does; see Commit and MoveBack
     host,        \* "old" or "new" for its address, or "none"
     edit,        \* of the host: "none", "waiting", "live" or "rolled back"
     otherEdit,   \* of another name in the host's zone: "none", "waiting" or "live"
@@ -49,6 +50,13 @@ RollBack ==
     /\ edit = "live" /\ ~isFrozen /\ edit' = "rolled back" /\ host' = "old"
     /\ UNCHANGED <<commit, otherEdit, isFrozen, hasPointer>>
 
+(* A commit that gives the host its old address again goes live. The       *)
+(* planner has yet to offer it for the reverse zone.                       *)
+MoveBack ==
+    /\ edit = "live" /\ IsFullyApplied /\ ~isFrozen
+    /\ commit' = "move back" /\ edit' = "none" /\ host' = "old"
+    /\ UNCHANGED <<otherEdit, isFrozen, hasPointer>>
+
 (* The leader retires the host.                                            *)
 RetireHost ==
     /\ commit = "remove" /\ IsFullyApplied /\ ~isFrozen /\ host = "old" /\ host' = "none"
@@ -58,6 +66,7 @@ IsKept ==
     /\ host = "old"
     /\ \/ HeldEditKeepsPointer /\ ~IsFullyApplied
        \/ LeavingHostKeepsPointer /\ commit = "remove"
+       \/ NewerHostKeepsPointer /\ commit = "move back"
        \/ ~DroppedPointerGoes
 
 (* The leader retires the PTR record.                                      *)
@@ -71,7 +80,8 @@ Init ==
 
 Next ==
     \/ \E kind \in {"move", "remove", "drop"}, editsOther \in BOOLEAN : Commit(kind, editsOther)
-    \/ Freeze \/ EnactPlan \/ EnactRest \/ RollBack \/ RetireHost \/ RetirePointer
+    \/ Freeze \/ EnactPlan \/ EnactRest \/ RollBack \/ MoveBack
+    \/ RetireHost \/ RetirePointer
 
 Spec == Init /\ [][Next]_vars
 

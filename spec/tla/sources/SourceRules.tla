@@ -14,7 +14,8 @@ ASSUME Without \subseteq
       "rolled-back return stops",
       "return unmarks", "retirement moves", "host is kept",
       "revert spares host", "held edit keeps pointer",
-      "leaving host keeps pointer", "dropped pointer goes",
+      "leaving host keeps pointer", "newer host keeps pointer",
+      "dropped pointer goes",
       "other source keeps", "first source decides", "files keep name",
       "other edit doubts", "late other edit doubts",
       "forgetting marks nothing", "way back exists", "way back needs all",
@@ -103,6 +104,9 @@ HeldEditKeepsPointer == "held edit keeps pointer" \notin Without
 
 \* It also stays while its host waits for its own retirement.
 LeavingHostKeepsPointer == "leaving host keeps pointer" \notin Without
+
+\* It also stays while its host's head has a later commit or number than its own.
+NewerHostKeepsPointer == "newer host keeps pointer" \notin Without
 
 \* Otherwise a live address does not keep a PTR record that has left the files.
 DroppedPointerGoes == "dropped pointer goes" \notin Without

@@ -196,6 +196,11 @@ final class SourceMutations {
             edit(MARKED, "isHeld(it) || awaitsRetirement(host)", "isHeld(it)")),
         Mutation.in(
             "Pointers",
+            "a PTR record retired while its zone lags behind that of its host",
+            "RetirePointer",
+            edit(MARKED, "isAhead(it) || ", "")),
+        Mutation.in(
+            "Pointers",
             "a dropped PTR record kept for its live address",
             "RetirePointer",
             edit(MARKED, "isHeld(it) || awaitsRetirement(host)", "true")),

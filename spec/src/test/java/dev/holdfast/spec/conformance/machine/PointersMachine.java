@@ -76,6 +76,8 @@ final class PointersMachine implements Counterpart<Sender> {
       case "EnactPlan" -> enacting(before, HOST);
       case "EnactRest" -> enacting(before, OTHER);
       case "RollBack" -> before.with(SourceCommands.rollBack(HOST));
+      case "MoveBack" ->
+          SourceCommands.withSealedPlan(before, 3, List.of(address(HOST, 1))).enactingNewestPlan();
       case "RetireHost" -> retiring(before, Numbers.APEX);
       case "RetirePointer" -> retiring(before, REVERSE);
       default -> throw new IllegalArgumentException("the store has no action " + action);

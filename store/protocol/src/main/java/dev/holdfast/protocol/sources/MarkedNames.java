@@ -176,7 +176,19 @@ final class MarkedNames {
     return state.sources().over(host).stream()
         .filter(it -> it.source().equals(stored.source()) && it.extent() != Extent.NO_FILES)
         .filter(it -> it.hasOrHad(host.owner()))
-        .anyMatch(it -> isHeld(it) || awaitsRetirement(host));
+        .anyMatch(it -> isAhead(it) || isHeld(it) || awaitsRetirement(host));
+  }
+
+  /// A planner moves the heads of its zones in separate steps. Until this zone has followed, the
+  /// store cannot know whether the newer files have the PTR record again.
+  private boolean isAhead(SourceZone other) {
+    return other.head().by().revision() > stored.head().by().revision()
+        && !other
+            .head()
+            .version()
+            .checkout()
+            .key()
+            .equals(stored.head().version().checkout().key());
   }
 
   private boolean isHeld(SourceZone head) {

@@ -123,7 +123,8 @@ public final class RetirementMessages {
       case HEAD_NOT_LIVE -> "once the rest of its files has been live for the delay";
       case HIDDEN_WILDCARD ->
           "only together with the other missing names that hide a wildcard from it";
-      case ADDRESS_LIVE -> "once the edit that removes its address from the host is live";
+      case ADDRESS_LIVE ->
+          "once the edit that removes its address from the host is live, and its zone is not behind the host's";
       case ROLL_OUT -> "once the zone's rollout is done";
     };
   }
