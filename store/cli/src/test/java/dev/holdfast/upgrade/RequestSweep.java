@@ -9,6 +9,7 @@ import com.google.protobuf.TextFormat;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.FreezeRequest;
+import dev.holdfast.v1.ImportZoneRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
@@ -118,6 +119,10 @@ final class RequestSweep {
     } catch (StatusRuntimeException failed) {
       Status.Code code = failed.getStatus().getCode();
       System.out.println(code + " " + field + ": " + Failure.of(failed).message());
+      if (code == Status.Code.FAILED_PRECONDITION && request instanceof ImportZoneRequest) {
+        // A refused import may have abandoned its plan.
+        subjects.forgetPlan();
+      }
       switch (code) {
         case INVALID_ARGUMENT -> {
           invalid.put(field, Failure.of(failed).message());
