@@ -59,6 +59,9 @@ final class LimitJudge {
 
   private final Map<Long, Set<DomainName>> changedByPlan = new HashMap<>();
 
+  /// The names at which each plan has gone live with all that it may change there.
+  private final Map<Long, Set<DomainName>> finishedByPlan = new HashMap<>();
+
   /// The files that each override has served.
   private final Map<Long, PlanFiles> served = new HashMap<>();
 
@@ -101,6 +104,7 @@ final class LimitJudge {
       }
     } else if (act.isEnactment()) {
       act.edited().forEach(givenBack::remove);
+      noteFinished(act, act.plan().orElseThrow());
     }
     rollingOut = rollingOut.filter(plan -> !act.deletes(plan.generation()));
     act.outcome().refusals().forEach(refusal -> judgeRefusal(act, refusal));
@@ -148,6 +152,13 @@ final class LimitJudge {
         judgeStage(act, counted);
       }
     }
+  }
+
+  /// What a later plan does at such a name is no part of this plan's change.
+  private void noteFinished(Act act, Act.Submitted plan) {
+    plan.files().entries().keySet().stream()
+        .filter(owner -> act.reaches(owner) && !isOutstanding(plan, act.after(), owner))
+        .forEach(finishedByPlan.computeIfAbsent(plan.generation(), _ -> new HashSet<>())::add);
   }
 
   /// Returns whether a put fills the gap of a deletion that the budget still counts. Such a put is
@@ -396,7 +407,9 @@ final class LimitJudge {
   }
 
   private boolean isOutstanding(Act.Submitted plan, View view, DomainName owner) {
-    if (!Catalogue.isIn(owner, zone) || !plan.atOpening().serves(owner)) {
+    if (!Catalogue.isIn(owner, zone)
+        || !plan.atOpening().serves(owner)
+        || finishedByPlan.getOrDefault(plan.generation(), Set.of()).contains(owner)) {
       return false;
     }
     List<RecordType> atOpening = plan.files().differences(plan.atOpening().at(owner));
