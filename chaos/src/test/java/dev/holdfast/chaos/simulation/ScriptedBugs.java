@@ -47,6 +47,17 @@ final class ScriptedBugs {
             "containment",
             edit(JUDGES + "LimitJudge.java", "!isGivenUp(earlier, plan.atOpening())", "true")),
         of(
+            "namesAtWhichAPlanHasKeptManualChangesNeverCountForIt",
+            "containment",
+            edit(JUDGES + "LimitJudge.java", "noteFinished(act, act.plan().orElseThrow());", "")),
+        of(
+            "theRollbackOfAPutKeepsNoPoolOutThatCouldAnswerLikeThatPut",
+            "progress",
+            edit(
+                PROTOCOL + "protocol/write/Provenances.java",
+                "state.has(Feature.GIVEN_BACK_RECORDS)",
+                "false")),
+        of(
             "theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit",
             "AssertionError",
             edit(REFUSAL + "HiddenRefusals.java", "plan.isAtomic() ||", "")),

@@ -276,6 +276,9 @@ public enum Feature {
   /// A rollback does not keep out a correction that a put of another record set has overtaken.
   OVERTAKEN_CORRECTIONS(10),
 
+  /// The static records of a name that was given back are not taken for an answer of its pools.
+  GIVEN_BACK_RECORDS(10),
+
   /// A rollback during a rollout also rejects an undone value where a planner will repeat it,
   /// because another write has overtaken its plan.
   OVERTAKEN_IN_ROLL_OUTS(10),

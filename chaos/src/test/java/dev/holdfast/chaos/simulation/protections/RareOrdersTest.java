@@ -99,6 +99,51 @@ public class RareOrdersTest {
     assertThat(run.waiting()).containsExactly(name("n1"));
   }
 
+  /// The order of seed 104008000.
+  @Test
+  public void theRollbackOfAPutKeepsNoPoolOutThatCouldAnswerLikeThatPut() {
+    Script run = new Script(1);
+    run.operator.put(name("n1"), RecordType.A, Stated.Fixed.of(30, site(1, 2)));
+    run.operator.send(new Command.GiveBack(List.of(name("n1"))));
+    run.write("n1", pooled(Stated.Policy.KEEP_LAST, site(1, 1).getFirst(), List.of(site(1, 2))));
+    run.agents.plan(0, true);
+
+    run.operator.rollBack(new Command.Selection.Endpoints(List.of(name("n1"))));
+    run.operator.unfreezeNames();
+    run.agents.rest();
+
+    run.judges.judgeArrival(run.files());
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  /// The order of seed 104004510.
+  @Test
+  public void namesAtWhichAPlanHasKeptManualChangesNeverCountForIt() {
+    Script run = new Script(1);
+    run.agents.numberFiles();
+    Command.Held changed = new Command.Held.Endpoints(List.of(name("n1"), name("n2")));
+    run.operator.put(name("n1"), RecordType.A, fixed(1));
+    run.operator.put(name("n2"), RecordType.A, fixed(1));
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(20), Optional.empty());
+    run.operator.send(new Command.Freeze(changed));
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n9")))));
+    run.write("n1 n2", fixed(3));
+    run.agents.rest();
+    run.write("n1 n2", fixed(2));
+    run.write("n9", fixed(3));
+    run.agents.rest();
+    run.operator.send(new Command.Unfreeze(changed));
+    run.agents.rest();
+    run.write("n1 n2", fixed(4));
+    run.agents.rest();
+    assertThat(run.waiting()).containsExactly(name("n9"));
+
+    run.operator.unfreezeNames();
+    run.agents.rest();
+
+    assertThat(run.waiting()).isEmpty();
+  }
+
   @Test
   public void theDriftShowsAllRefusalsOfAnAtomicPlanAtACnameThatItDoesNotEdit() {
     Script run = new Script(1);

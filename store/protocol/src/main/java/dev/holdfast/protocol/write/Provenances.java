@@ -76,10 +76,13 @@ public final class Provenances {
   }
 
   /// The files that have asked for the name's last planned records. A source may have found the
-  /// name as it wants it, without ever writing it.
+  /// name as it wants it, without ever writing it, and a give-back forgets the files.
   private FilesVersion lastFiles(NameState name, Provenance provenance) {
+    boolean isGivenBack =
+        state.has(Feature.GIVEN_BACK_RECORDS)
+            && provenance.equals(new Provenance.Planned(FilesVersion.UNKNOWN));
     return state.has(Feature.EXACT_MARKS)
-            && provenance instanceof Provenance.Unknown
+            && (provenance instanceof Provenance.Unknown || isGivenBack)
             && name.pools().isEmpty()
             && state.sources().have(name)
         ? FilesVersion.UNKNOWN_OF_SOURCE
