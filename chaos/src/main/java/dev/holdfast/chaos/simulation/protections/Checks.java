@@ -69,6 +69,11 @@ final class Checks implements PoolHealth {
     hasJustWoken = true;
   }
 
+  /// Whether a check has no result yet, so that the next exchange has something to report.
+  boolean haveNewProbes() {
+    return !results.keySet().containsAll(probes);
+  }
+
   @Override
   public void check(SortedTable<DomainName, List<Checked>> all) {
     if (all != asked) {

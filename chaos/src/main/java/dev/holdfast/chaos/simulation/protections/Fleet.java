@@ -312,6 +312,7 @@ final class Fleet {
     refresh();
     enact();
     return hasLostReport
+        || planners.stream().anyMatch(it -> !it.isPaused && it.checks.haveNewProbes())
         || Agents.haveProgressed(before, store.state())
         || before.verdicts().byCheck() != store.state().verdicts().byCheck();
   }

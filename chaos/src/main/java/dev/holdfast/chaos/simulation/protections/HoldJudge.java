@@ -100,13 +100,11 @@ final class HoldJudge {
     }
   }
 
-  /// The new names that have record sets which nobody has undone, and which wait nevertheless.
+  /// The new names whose other record sets may wait for a rejected address. This judge knows only
+  /// what may be held, so it cannot tell whether the store has rejected those too.
   List<DomainName> waitingForAddresses(View view, PlanFiles files) {
     return view.names().values().stream()
-        .filter(name ->
-            waitsForAddress(name, files)
-                && files.differences(name).stream()
-                    .anyMatch(type -> !mayHold(new Slot(name.owner(), type), files)))
+        .filter(name -> waitsForAddress(name, files) && files.differences(name).size() > 1)
         .map(View.Name::owner)
         .toList();
   }

@@ -299,6 +299,9 @@ public enum Situation implements Counted {
   VALUE_OF_PERSON(
       "values of a person's rolled-back plan that another plan brought later",
       "The plan of a person ends once a later write or plan has overtaken it."),
+  VALUE_OF_UNNEEDED_PLAN(
+      "rolled-back values that arrived because their plan was cleaned while they were rejected",
+      "They were not to come until a give-back, so cleanup did not keep the plan."),
   VALUE_AFTER_OTHER_EDIT(
       "rolled-back values that arrived at a record set which something else had changed",
       "The plan no longer waited there, so the rollback had nothing to reject."),

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// A value that a rollback has undone reaches no name until a person lets it, and the rollback's
 /// freeze stops only plans. The judge finds those values in the [Chronicle], and reads neither the
@@ -33,6 +34,9 @@ final class UndoJudge {
 
   private final Set<Undone> released = new HashSet<>();
 
+  /// The values of deleted plans that the rollback of another plan kept out at their deletion.
+  private final Set<Undone> cleanedWhileRejected = new HashSet<>();
+
   /// The names that a rollback has frozen.
   private final Set<DomainName> frozen = new HashSet<>();
 
@@ -47,6 +51,13 @@ final class UndoJudge {
     if (act.isEnactment()) {
       judgePlan(act, act.plan().orElseThrow());
       return;
+    }
+    if (act.outcome() instanceof Outcome.CleanedUp cleanUp) {
+      cleanUp.cleaned().stream()
+          .flatMap(generation -> Stream.ofNullable(chronicle.plans().get(generation)))
+          .forEach(sealed ->
+              undone.forEach(
+                  it -> cleanedWhileRejected.add(new Undone(it.slot, it.value, sealed.plan()))));
     }
     if (act.outcome() instanceof Outcome.GivenBack given
         && act.command() instanceof Command.GiveBack back) {
@@ -148,8 +159,11 @@ final class UndoJudge {
     if (chronicle.isAbandoned(plan)) {
       return Optional.of(Situation.VALUE_OF_ABANDONED_PLAN);
     }
-    return Optional.of(Situation.VALUE_OF_EARLIER_PLAN)
-        .filter(_ -> chronicle.isDeleted(plan) && chronicle.isRepeated(plan, slot));
+    if (chronicle.isDeleted(plan) && chronicle.isRepeated(plan, slot)) {
+      return Optional.of(Situation.VALUE_OF_EARLIER_PLAN);
+    }
+    return Optional.of(Situation.VALUE_OF_UNNEEDED_PLAN)
+        .filter(_ -> cleanedWhileRejected.contains(new Undone(slot, slot.in(plan.files()), plan)));
   }
 
   private void judgePlan(Act act, Act.Submitted plan) {

@@ -82,6 +82,7 @@ public class RareExemptionsTest {
           entry(Situation.REPEAT_WITH_OWN_CHANGE, RareExemptionsTest::repeatWithOwnChange),
           entry(Situation.VALUE_OF_ABANDONED_PLAN, RareExemptionsTest::valueOfAbandonedPlan),
           entry(Situation.VALUE_OF_EARLIER_PLAN, RareExemptionsTest::valueOfEarlierPlan),
+          entry(Situation.VALUE_OF_UNNEEDED_PLAN, RareExemptionsTest::valueOfUnneededPlan),
           entry(Situation.VALUE_OF_PERSON, RareExemptionsTest::valueOfPerson),
           entry(Situation.VALUE_AFTER_OTHER_EDIT, RareExemptionsTest::valueAfterOtherEdit),
           entry(Situation.ABORT_RESTORES_UNDONE, RareExemptionsTest::abortRestoresUndone));
@@ -437,6 +438,22 @@ public class RareExemptionsTest {
     carry("n4");
     cleanUp();
     rollBack(carrier);
+    unfreeze();
+  }
+
+  /// The order of seed 105004870.
+  private void valueOfUnneededPlan() {
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(1), Optional.empty());
+    commit("n1 n2", fixed(3));
+    long wrong = lastPlan();
+    commit("n3", fixed(3));
+    long carrier = lastPlan();
+    rollBack(carrier);
+    commit("n4", fixed(3));
+    cleanUp();
+    run.operator.send(new Command.GiveBack(List.of(), carrier));
+    rollBack(wrong);
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.empty(), Optional.empty());
     unfreeze();
   }
 
