@@ -332,6 +332,13 @@ final class FailOverBugs {
                 "state.has(Feature.CHECKED_RULES)",
                 "false")),
         ScriptedBugs.of(
+            "aNewRuleOfAPersonWaitsForPlannersThatAreJustBackFromAPause",
+            "fail-over",
+            edit(
+                PROTOCOL + "protocol/write/HealthWaits.java",
+                "!status.isSilent(state.clock())",
+                "false")),
+        ScriptedBugs.of(
             "anEditedScheduleKeepsItsVotesIfAnotherZoneRunsItAlready",
             "verdicts",
             edit(VOTING, "state.has(Feature.INHERITED_BALLOTS)", "false")),

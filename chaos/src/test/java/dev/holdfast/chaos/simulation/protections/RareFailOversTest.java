@@ -326,6 +326,21 @@ public class RareFailOversTest {
     assertThat(run.addresses("n1")).containsAll(site(3, 2));
   }
 
+  /// The order of seed 106002348.
+  @Test
+  public void aNewRuleOfAPersonWaitsForPlannersThatAreJustBackFromAPause() {
+    Script run = startWith(2, pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    run.world.pass(Duration.ofMinutes(2));
+    run.agents.planner(0).check();
+    run.agents.plan(1, false);
+    run.agents.planner(1).pause();
+    run.write("n1", Catalogue.record(List.of(site(1, 2)), site(3, 2), OWN, FAIL_OPEN, false));
+
+    submitAhead(run);
+
+    assertThat(run.addresses("n1")).containsAll(site(3, 2));
+  }
+
   @Test
   public void anEditedScheduleKeepsItsVotesIfAnotherZoneRunsItAlready() {
     Script run = new Script(3);

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.write;
 
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
@@ -136,11 +137,14 @@ record HealthWaits(State state, Writer writer, long generation, NextEndpoint end
         .anyMatch(it ->
             it.getValue().zoneOf(owner.plain(), apex).isPresent()
                 && PlannerScope.of(state, it.getKey()).covers(owner)
-                && state
-                    .backends()
-                    .find(it.getKey())
-                    .filter(report -> !report.isExpired(state.clock()))
-                    .isPresent());
+                && isReporting(it.getKey(), it.getValue()));
+  }
+
+  /// After a pause, a planner renews its status and its results in separate steps. The status of an
+  /// earlier release does not show that its planner runs checks.
+  private boolean isReporting(String planner, PlannerStatus status) {
+    return status.summary().gitClone().isPresent() && !status.isSilent(state.clock())
+        || state.backends().find(planner).filter(it -> !it.isExpired(state.clock())).isPresent();
   }
 
   /// The values in the answer that a planner reports as healthy.
