@@ -35,6 +35,7 @@ public final class Cluster implements AutoCloseable {
   private final NodeHosts nodeHosts;
   private final TemporaryDirectory directory;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+  private final List<NodeProcess> forgotten = new CopyOnWriteArrayList<>();
   private final List<AgentProcess> agents = new ArrayList<>();
   private final Optional<ClusterCertificates> certificates;
   private final HttpClient http;
@@ -117,6 +118,17 @@ public final class Cluster implements AutoCloseable {
   public void forget(NodeProcess node) {
     node.kill();
     nodes.remove(node);
+    forgotten.add(node);
+  }
+
+  /// Empties the nodes' logs, and deletes the directories of forgotten nodes.
+  public void discardLogs() throws IOException {
+    for (NodeProcess node : nodes) {
+      // A node appends to its log, so it continues at the new end.
+      Files.write(node.logFile(), new byte[0]);
+    }
+    forgotten.forEach(node -> new TemporaryDirectory(node.logFile().getParent()).delete());
+    forgotten.clear();
   }
 
   public List<NodeProcess> nodes() {
@@ -134,10 +146,14 @@ public final class Cluster implements AutoCloseable {
   }
 
   public HoldfastClient client(String caller, ClientOptions limits) {
+    return HoldfastClient.connect(grpcAddresses(), identify(caller, limits));
+  }
+
+  /// Adds the name of a client to its options, and its certificate if the cluster uses TLS.
+  public ClientOptions identify(String caller, ClientOptions limits) {
     Credentials credentials =
         certificates.map(all -> Credentials.of(all.caller(caller))).orElse(Credentials.NONE);
-    return HoldfastClient.connect(
-        grpcAddresses(), limits.withCaller(caller).withCredentials(credentials));
+    return limits.withCaller(caller).withCredentials(credentials);
   }
 
   /// Starts `holdfast` as a process of its own, which calls this cluster until the cluster is

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -20,11 +21,17 @@ import javax.net.ssl.TrustManager;
 /// @param cluster its name
 record ClusterCertificates(String cluster, Path directory) {
 
-  private static final Duration VALIDITY = Duration.ofDays(1);
+  /// It outlasts the longest soak run.
+  private static final Duration VALIDITY = Duration.ofDays(90);
+
+  /// A certificate must be valid at a node whose clock a fault has set back.
+  private static Instant yesterday() {
+    return Instant.now().minus(Duration.ofDays(1));
+  }
 
   static ClusterCertificates create(String cluster, Path directory) throws IOException {
     Files.createDirectories(directory);
-    CertificateAuthority.create(cluster, VALIDITY).write(directory);
+    CertificateAuthority.create(cluster, yesterday(), VALIDITY).write(directory);
     return new ClusterCertificates(cluster, directory);
   }
 
@@ -34,11 +41,13 @@ record ClusterCertificates(String cluster, Path directory) {
 
   /// @param host the node's address
   TlsFiles.Own node(String id, String host) {
-    return make("node-" + id, authority -> authority.node(cluster, id, List.of(host), VALIDITY));
+    return make(
+        "node-" + id,
+        authority -> authority.node(cluster, id, List.of(host), yesterday(), VALIDITY));
   }
 
   TlsFiles caller(String name) {
-    TlsFiles.Own own = make(name, authority -> authority.caller(name, VALIDITY));
+    TlsFiles.Own own = make(name, authority -> authority.caller(name, yesterday(), VALIDITY));
     return TlsFiles.of(authority(), own.certificate(), own.key());
   }
 

@@ -86,8 +86,8 @@ public record ClusterOptions(
     return with(jvm, settings, Optional.of(directory), classes, isProtected);
   }
 
-  /// Adds a line to each node's configuration file; one that begins with `replication.` goes to
-  /// that section.
+  /// Adds a line to each node's configuration file; one that begins with `replication.` or `trace.`
+  /// goes to that section.
   public ClusterOptions withSetting(String line) {
     List<String> more = Stream.concat(settings.stream(), Stream.of(line)).toList();
     return with(jvm, more, traces, classes, isProtected);

@@ -19,7 +19,7 @@ public final class LogTail {
   }
 
   /// Leaves out the frames of stack traces, which would push the error itself out of the excerpt.
-  static String withoutFrames(String process, Path log) {
+  public static String withoutFrames(String process, Path log) {
     return of(process, log, line -> !line.stripLeading().startsWith("at "));
   }
 

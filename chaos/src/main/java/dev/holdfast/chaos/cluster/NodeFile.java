@@ -3,11 +3,11 @@ package dev.holdfast.chaos.cluster;
 import dev.holdfast.tls.TlsFiles;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 final class NodeFile {
 
   private static final String REPLICATION = "replication.";
+  private static final String TRACE = "trace.";
 
   private NodeFile() {}
 
@@ -48,16 +48,18 @@ final class NodeFile {
                 start == Start.JOIN,
                 options.electionTimeoutMin().toMillis(),
                 options.electionTimeoutMax().toMillis()));
-    lines(options, true)
-        .forEach(line -> text.append("  ").append(line.substring(REPLICATION.length())));
+    appendSection(options, REPLICATION, text);
     text.append("members:\n");
     members.forEach((member, ports) -> text.append(member(member, ports)));
     options
         .traces()
         .ifPresent(directory ->
-            text.append("trace: {file: '%s'}%n".formatted(directory.resolve(id + ".jsonl"))));
+            text.append("trace:%n  file: '%s'%n".formatted(directory.resolve(id + ".jsonl"))));
+    appendSection(options, TRACE, text);
     certificates.ifPresent(all -> text.append(tls(all, all.node(id, members.get(id).host()))));
-    lines(options, false).forEach(text::append);
+    options.settings().stream()
+        .filter(line -> !line.startsWith(REPLICATION) && !line.startsWith(TRACE))
+        .forEach(line -> text.append(line).append('\n'));
     return text.toString();
   }
 
@@ -66,11 +68,10 @@ final class NodeFile {
         .formatted(own.certificate(), own.key(), all.authority());
   }
 
-  /// @param replication whether to return the lines of that section, or all others
-  private static Stream<String> lines(ClusterOptions options, boolean replication) {
-    return options.settings().stream()
-        .filter(line -> line.startsWith(REPLICATION) == replication)
-        .map(line -> line + "\n");
+  private static void appendSection(ClusterOptions options, String prefix, StringBuilder text) {
+    options.settings().stream()
+        .filter(line -> line.startsWith(prefix))
+        .forEach(line -> text.append("  ").append(line.substring(prefix.length())).append('\n'));
   }
 
   private static String member(String id, NodePorts ports) {

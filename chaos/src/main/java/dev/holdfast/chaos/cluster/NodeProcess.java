@@ -179,7 +179,7 @@ public final class NodeProcess {
     signal("CONT");
   }
 
-  private void signal(String name) {
+  void signal(String name) {
     try {
       running().signal(name);
     } catch (IOException problem) {

@@ -49,10 +49,24 @@ public final class ProcessStatus {
     return pids.stream().map(ProcessStatus::cpuTime).reduce(Duration.ZERO, Duration::plus);
   }
 
+  static long threads(long pid) throws IOException {
+    return number(pid, "Threads:");
+  }
+
+  static long fileDescriptors(long pid) throws IOException {
+    try (Stream<Path> open = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+      return open.count();
+    }
+  }
+
   private static long bytes(long pid, String field) throws IOException {
+    return number(pid, field) << 10;
+  }
+
+  private static long number(long pid, String field) throws IOException {
     return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
         .filter(line -> line.startsWith(field))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
+        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
         .findFirst()
         .orElseThrow();
   }

@@ -24,6 +24,11 @@ public interface Fault {
     return Optional.empty();
   }
 
+  /// Whether it ends the process of a node, and with it any leak in that process.
+  default boolean endsNode() {
+    return false;
+  }
+
   /// Injects the fault.
   ///
   /// @param random decides what the schedule leaves open

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ public final class Network implements NodeHosts, AutoCloseable {
 
   private final NetworkLab lab;
   private final Map<String, Integer> numbers = new HashMap<>();
+  private final Deque<Integer> unused = new ArrayDeque<>();
   private final List<Loss> losses = new ArrayList<>();
   private final Map<String, Integer> pulled = new HashMap<>();
   private final Map<String, Integer> resets = new HashMap<>();
@@ -153,7 +156,18 @@ public final class Network implements NodeHosts, AutoCloseable {
 
   /// Numbers are assigned on first use.
   private synchronized int number(String node) {
-    return numbers.computeIfAbsent(node, _ -> add(numbers.size()));
+    return numbers.computeIfAbsent(
+        node, _ -> unused.isEmpty() ? add(numbers.size()) : unused.pop());
+  }
+
+  /// Gives the hosts of all other nodes to later ones, because the subnet has only 100 hosts. No
+  /// fault may be active.
+  public synchronized void retain(List<String> nodes) {
+    for (String node : List.copyOf(numbers.keySet())) {
+      if (!node.equals(CLIENTS) && !nodes.contains(node)) {
+        unused.push(numbers.remove(node));
+      }
+    }
   }
 
   private int add(int number) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /// The result of one check.
 ///
@@ -22,6 +23,11 @@ public record Check(
   public Check {
     counts = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(counts));
     window = List.copyOf(window);
+  }
+
+  /// This check with one more violation.
+  public Check failing(String violation) {
+    return of(name, words, counts, Stream.concat(window.stream(), Stream.of(violation)).toList());
   }
 
   /// Passes if there are no violations.

@@ -24,6 +24,7 @@ public final class Page {
 
   private String write() {
     head();
+    resources();
     html.add("<figure>").add(Timeline.svg(report)).add("</figure>");
     checks();
     windows();
@@ -47,7 +48,7 @@ public final class Page {
                 Locale.ROOT,
                 "%s, %s: %s of %s in %d min %d s; seed %d.",
                 report.startedAt(),
-                "three nodes",
+                report.resources().isEmpty() ? "three nodes" : "three nodes, last segment",
                 Plural.format("%d {fault|faults}", happened),
                 Plural.format(
                     "%d {kind|kinds}",
@@ -62,6 +63,24 @@ public final class Page {
         .add("<p>The same schedule again:</p>")
         .element("pre", "class='command'", report.command())
         .add("</header>");
+  }
+
+  private void resources() {
+    if (report.resources().isEmpty()) {
+      return;
+    }
+    ResourceSample last = report.resources().getLast();
+    html.element("h2", "", "Resources")
+        .element(
+            "p",
+            "",
+            Plural.format(
+                "The nodes were measured at the end of %d {segment|segments}, over %d min. A line ends where a process ended.",
+                last.segment(), last.at().toMinutes()))
+        .add("<figure>")
+        .add(ResourcePlots.svg(report.resources()))
+        .add("</figure>")
+        .element("h2", "", "The last segment");
   }
 
   private void checks() {

@@ -79,7 +79,7 @@ record Plot(TimeAxis axis, Scale scale, double top, double height, Duration inte
     return axis.x(interval.multipliedBy(index));
   }
 
-  private double y(double value) {
+  double y(double value) {
     return top + height * (1 - scale.share(value));
   }
 }

@@ -18,6 +18,8 @@ import java.util.Locale;
 /// @param time from the first client to the last
 /// @param interval the interval of one figure of a series
 /// @param leftOut what was skipped, and why
+/// @param resources of a soak run, whose time, faults and series are those of its last segment;
+///   empty for other runs
 public record RunReport(
     long seed,
     String command,
@@ -28,7 +30,8 @@ public record RunReport(
     List<WorkSeries> work,
     List<AnswerSeries> answers,
     List<Check> checks,
-    List<String> leftOut) {
+    List<String> leftOut,
+    List<ResourceSample> resources) {
 
   private static final Gson GSON =
       new GsonBuilder()

@@ -50,6 +50,9 @@ record TimeAxis(Duration time, double left, double width) {
   }
 
   private String label(int seconds) {
+    if (time.toHours() > 0) {
+      return String.format(Locale.ROOT, "%d:%02d h", seconds / 3600, seconds / 60 % 60);
+    }
     return time.toMinutes() < 3
         ? seconds + " s"
         : String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);

@@ -37,10 +37,14 @@ public final class ChaosRun {
 
   private static void requireTime(RunOptions options, List<Fault> faults) {
     Duration shortest = Schedule.shortest(faults);
-    if (options.time().compareTo(shortest) < 0) {
+    if (options.segmentTime().compareTo(shortest) < 0) {
       throw new ImpossibleRunException(
-          "--for is %d s, but %d faults, one after the other, take %d s or more. Allow more time, or choose fewer faults with --faults."
-              .formatted(options.time().toSeconds(), faults.size(), shortest.toSeconds()));
+          "%s is %d s, but %d faults, one after the other, take %d s or more. Allow more time, or choose fewer faults with --faults."
+              .formatted(
+                  RunOptions.timeOption(options.segment()),
+                  options.segmentTime().toSeconds(),
+                  faults.size(),
+                  shortest.toSeconds()));
     }
   }
 
@@ -52,7 +56,7 @@ public final class ChaosRun {
             .filter(fault -> options.faults().isEmpty() || options.faults().contains(fault.name()))
             .filter(fault -> capabilities.suffice(fault.needs()))
             .toList();
-    return options.faults().isEmpty() && options.time().compareTo(Schedule.shortest(all)) < 0
+    return options.faults().isEmpty() && options.segmentTime().compareTo(Schedule.shortest(all)) < 0
         ? all.stream().filter(fault -> fault.time().isEmpty()).toList()
         : all;
   }

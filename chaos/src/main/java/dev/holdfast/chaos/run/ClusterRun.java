@@ -3,17 +3,12 @@ package dev.holdfast.chaos.run;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
-import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.chaos.cluster.NodeHosts;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.commits.CommitRun;
-import dev.holdfast.chaos.fault.Clocks;
 import dev.holdfast.chaos.fault.Need;
 import dev.holdfast.chaos.fault.schedule.Schedule;
 import dev.holdfast.chaos.history.History;
 import dev.holdfast.chaos.judge.log.CommittedLog;
-import dev.holdfast.chaos.judge.log.LogArchive;
-import dev.holdfast.chaos.net.Network;
 import dev.holdfast.chaos.report.Check;
 import dev.holdfast.chaos.report.FaultBar;
 import dev.holdfast.chaos.report.RunReport;
@@ -33,10 +28,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,7 +38,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// One run: starts a cluster and its clients, injects the faults, restores a quorum, restores all
+/// One segment of a run: starts the clients, injects the faults, restores a quorum, restores all
 /// nodes, and stops the clients. A node that fails ends the run at once.
 final class ClusterRun {
 
@@ -61,10 +54,9 @@ final class ClusterRun {
   private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final Schedule schedule;
-  private final Optional<Network> network;
-  private final boolean withRegion;
-  private final boolean isSigned;
-  private final boolean isStaged;
+  private final RunOptions options;
+  private final Segment segment;
+  private final Testbed testbed;
   private final Path directory;
   private final Consumer<String> output;
   private final History history = new History();
@@ -75,23 +67,18 @@ final class ClusterRun {
   /// The clients and servers beside the cluster, which an aborted run has to close.
   private final List<AutoCloseable> started = new CopyOnWriteArrayList<>();
 
-  /// @param withRegion whether to add the load of a region
-  /// @param directory for traces and clocks
   /// @param output receives progress messages
   ClusterRun(
+      RunOptions options,
+      Segment segment,
       Schedule schedule,
-      Optional<Network> network,
-      boolean withRegion,
-      boolean isSigned,
-      boolean isStaged,
-      Path directory,
+      Testbed testbed,
       Consumer<String> output) {
+    this.options = options;
+    this.segment = segment;
     this.schedule = schedule;
-    this.network = network;
-    this.withRegion = withRegion;
-    this.isSigned = isSigned;
-    this.isStaged = isStaged;
-    this.directory = directory;
+    this.testbed = testbed;
+    this.directory = testbed.clientsDirectory();
     this.output = output;
     this.interval = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MAX_STRETCHES));
   }
@@ -114,10 +101,11 @@ final class ClusterRun {
       Convergence.Reached quorum,
       Convergence.Reached all,
       States.Held stopped,
-      States.Held restarted,
+      Optional<States.Held> restarted,
       long watched,
       List<Check> additions,
-      List<String> broken) {}
+      List<String> broken,
+      Optional<Soak.Measured> measured) {}
 
   /// What is known of a run that a failed node has ended.
   ///
@@ -129,41 +117,23 @@ final class ClusterRun {
   }
 
   /// @param judging makes the report of a complete run, and `aborting` that of an aborted one
-  /// @param kept receives the records if the run has not passed
-  RunReport run(Judging judging, Function<Aborted, RunReport> aborting, Optional<KeptFiles> kept)
-      throws Exception {
-    NodeHosts nodeHosts = network.<NodeHosts>map(it -> it).orElse(NodeHosts.LOOPBACK);
-    boolean set =
-        schedule.faults().stream().anyMatch(it -> it.fault().needs().contains(Need.FAKETIME));
-    Optional<Clocks> clocks = set ? Clocks.over(nodeHosts, directory) : Optional.empty();
-    ClusterOptions options =
-        ClusterOptions.small("chaos")
-            .withSetting("limits: {watch_revisions: 100000}")
-            .withSetting("replication.snapshot_changes: 200")
-            .withSetting("replication.log_kept: 64KiB")
-            .withSetting("replication.log_segment: 64KiB")
-            .withTraces(directory);
-    output.accept("starting three nodes");
-    Stopwatch starting = Stopwatch.start();
-    Cluster cluster;
+  RunReport run(Judging judging, Function<Aborted, RunReport> aborting) throws Exception {
+    Cluster cluster = testbed.cluster();
+    Stopwatch stopwatch = Stopwatch.start();
+    boolean hasPassed = false;
     try {
-      cluster = Cluster.start(options, clocks.<NodeHosts>map(it -> it).orElse(nodeHosts));
-    } catch (ClusterException failure) {
-      return aborting.apply(abort(failure, starting));
-    }
-    try (cluster) {
-      Stopwatch stopwatch = Stopwatch.start();
-      RunReport report;
-      try {
-        report = judging.judge(whileNodesRun(cluster, () -> perform(cluster, clocks, stopwatch)));
-      } catch (ClusterException failure) {
-        cluster.nodes().forEach(NodeProcess::kill);
-        report = aborting.apply(abort(failure, stopwatch));
-      }
-      if (!report.passed() && kept.isPresent()) {
-        kept.get().keep(history, cluster, directory);
-      }
+      RunReport report = judging.judge(whileNodesRun(cluster, () -> perform(cluster, stopwatch)));
+      hasPassed = report.passed();
       return report;
+    } catch (ClusterException failure) {
+      cluster.nodes().forEach(NodeProcess::kill);
+      return aborting.apply(abort(failure, stopwatch));
+    } finally {
+      if (!hasPassed && options.keep().isPresent()) {
+        // Running nodes would delete files while they are copied.
+        cluster.nodes().forEach(NodeProcess::kill);
+        new KeptFiles(options.keep().get()).keep(history, cluster, testbed.directory());
+      }
     }
   }
 
@@ -202,23 +172,49 @@ final class ClusterRun {
     return aborted;
   }
 
-  private Recorded perform(Cluster cluster, Optional<Clocks> clocks, Stopwatch stopwatch)
-      throws Exception {
-    LogArchive archive = LogArchive.in(directory.resolve("logs"));
+  /// Creates the zone in the first segment, and renumbers it in the later ones.
+  ///
+  /// @return the offset of the generations
+  private long prepare(Cluster cluster, RecordedClients callers)
+      throws IOException, InterruptedException {
+    if (!segment.isFirst()) {
+      testbed.prepareNextSegment(segment, history);
+    }
+    Files.createDirectory(directory);
+    try (HoldfastClient operator = callers.forSetUp(Cluster.OPERATOR)) {
+      if (segment.isFirst()) {
+        if (options.accessControl()) {
+          AccessControl.enable(operator);
+        }
+        Zone.create(operator);
+        return 0;
+      }
+      long offset = Zone.renumber(operator);
+      Convergence.awaitRenumbering(cluster.nodes(), BOUND);
+      return offset;
+    }
+  }
+
+  private Recorded perform(Cluster cluster, Stopwatch stopwatch) throws Exception {
     Samples samples = new Samples(stopwatch, interval);
     RecordedClients callers = new RecordedClients(cluster, history, stopwatch);
-    try (HoldfastClient operator = callers.forSetUp("operator")) {
-      Zone.create(operator);
-    }
-    WorkloadClients crowd = new WorkloadClients(callers, samples, schedule.seed());
+    WorkloadClients crowd =
+        new WorkloadClients(callers, samples, schedule.seed(), prepare(cluster, callers));
     DnsChecker dns = new DnsChecker(stopwatch, interval);
     started.add(dns);
     started.add(crowd::abort);
     try (CommitRun commits =
             new CommitRun(cluster, callers::through, directory.resolve("git"), BOUND, stopwatch);
         RunFaultContext stage =
-            new RunFaultContext(cluster, network, clocks, crowd, commits, dns, stopwatch, output);
-        LogArchiver archiver = LogArchiver.start(cluster, archive)) {
+            new RunFaultContext(
+                cluster,
+                testbed.network(),
+                testbed.clocks(),
+                crowd,
+                commits,
+                dns,
+                stopwatch,
+                output)) {
       crowd.start(cluster.nodes());
       cluster.nodes().forEach(dns::addNode);
       output.accept("starting planners with clones of a git repository");
@@ -239,12 +235,12 @@ final class ClusterRun {
       new Injector(stage, stopwatch, output, faults::add).run(schedule);
       Convergence convergence = new Convergence(dns, stopwatch);
       NodeProcess away = cluster.nodes().getLast();
-      away.kill();
+      Runnable comeBack = takeAway(away);
       output.accept("all faults have ended; node %s stays down".formatted(away.id()));
       Convergence.Reached quorum =
           convergence.await(
               cluster.nodes().stream().filter(node -> !node.equals(away)).toList(), BOUND);
-      away.start();
+      comeBack.run();
       output.accept("all nodes run again");
       Convergence.Reached all = convergence.await(cluster.nodes(), BOUND);
       List<Check> additions = new ArrayList<>(List.of(commits.stop()));
@@ -264,13 +260,24 @@ final class ClusterRun {
       started.clear();
       States states = new States(cluster, callers);
       States.Held stopped = states.await();
-      cluster.stopAll();
-      archiver.poll();
-      CommittedLog log = log(cluster, archive);
-      cluster.startAll();
-      States.Held restarted = states.await();
-      additions.add(AuditCheck.of(cluster, history));
-      cluster.stopAll();
+      Optional<Soak.Measured> measured =
+          options.segment().isPresent()
+              ? Optional.of(Soak.measure(testbed, segment))
+              : Optional.empty();
+      Optional<States.Held> restarted = Optional.empty();
+      if (segment.endsWithRestart()) {
+        cluster.stopAll();
+      }
+      CommittedLog log = testbed.log();
+      if (segment.endsWithRestart()) {
+        cluster.startAll();
+        restarted = Optional.of(states.await());
+      }
+      additions.add(AuditCheck.of(cluster, history, testbed.checkpoint().state()));
+      if (options.accessControl()) {
+        additions.add(AccessControl.check(cluster));
+      }
+      endNodes(cluster);
       return new Recorded(
           history,
           log,
@@ -285,13 +292,24 @@ final class ClusterRun {
           restarted,
           crowd.watched(),
           List.copyOf(additions),
-          List.copyOf(broken));
+          List.copyOf(broken),
+          measured);
     }
+  }
+
+  /// @return what brings the node back
+  private Runnable takeAway(NodeProcess node) {
+    if (segment.mayEndNodes()) {
+      node.kill();
+      return node::start;
+    }
+    node.hold();
+    return node::release;
   }
 
   private Optional<RegionRun> startRegion(Cluster cluster, RecordedClients callers)
       throws IOException, InterruptedException {
-    if (!withRegion) {
+    if (!options.region()) {
       return Optional.empty();
     }
     output.accept("starting the planners of a region");
@@ -300,7 +318,7 @@ final class ClusterRun {
 
   private Optional<StagedRun> startStaged(Cluster cluster, RecordedClients callers)
       throws IOException, InterruptedException {
-    if (!isStaged) {
+    if (!options.staged()) {
       return Optional.empty();
     }
     output.accept("starting the planner and the gate of a staged zone");
@@ -314,7 +332,7 @@ final class ClusterRun {
   }
 
   private Optional<SignedRun> startSigning(Cluster cluster, long seed) throws IOException {
-    if (!isSigned) {
+    if (!options.signed()) {
       return Optional.empty();
     }
     output.accept("signing the zone");
@@ -330,9 +348,12 @@ final class ClusterRun {
     return Optional.of(ProviderRun.start(cluster, directory, stopwatch));
   }
 
-  private static CommittedLog log(Cluster cluster, LogArchive archive) throws IOException {
-    Map<String, Path> directories = new TreeMap<>();
-    cluster.nodes().forEach(node -> directories.put(node.id(), node.dataDirectory()));
-    return CommittedLog.of(directories, archive);
+  private void endNodes(Cluster cluster) {
+    if (segment.isLast()) {
+      cluster.stopAll();
+    } else if (segment.endsWithRestart()) {
+      // A node that outlived its leader could begin an election, whose cause the next traces lack.
+      cluster.nodes().parallelStream().forEach(NodeProcess::kill);
+    }
   }
 }

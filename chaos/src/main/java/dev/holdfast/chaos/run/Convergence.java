@@ -4,6 +4,7 @@ import dev.holdfast.chaos.answer.Answer;
 import dev.holdfast.chaos.answer.Question;
 import dev.holdfast.chaos.answer.Question.Family;
 import dev.holdfast.chaos.answer.Stopwatch;
+import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.run.client.DnsChecker;
 import dev.holdfast.chaos.run.client.Zone;
@@ -68,6 +69,28 @@ record Convergence(DnsChecker dns, Stopwatch stopwatch) {
         return new Reached(took, behind);
       }
       Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /// Waits until all nodes answer with the first number again, after [Zone#renumber].
+  ///
+  /// @throws ClusterException if a node does not
+  static void awaitRenumbering(List<NodeProcess> nodes, Duration bound)
+      throws InterruptedException {
+    Stopwatch stopwatch = Stopwatch.start();
+    try (DnsChecker dns = new DnsChecker(stopwatch, bound)) {
+      Convergence convergence = new Convergence(dns, stopwatch);
+      nodes.forEach(dns::addNode);
+      for (NodeProcess node : nodes) {
+        while (convergence.generation(node, Zone.PLANNED.getFirst()) != 1) {
+          if (stopwatch.elapsed().compareTo(bound) > 0) {
+            throw new ClusterException(
+                "node %s does not answer with the first plan of the segment after %d s"
+                    .formatted(node.id(), bound.toSeconds()));
+          }
+          Thread.sleep(POLL_INTERVAL);
+        }
+      }
     }
   }
 

@@ -48,14 +48,17 @@ final class MeasurementChecks {
     if (!recorded.stopped().areEqual()) {
       against.add("after the run: " + recorded.stopped().hashes());
     }
-    if (!recorded.restarted().areEqual()) {
-      against.add("after all were started again: " + recorded.restarted().hashes());
-    }
+    recorded
+        .restarted()
+        .filter(held -> !held.areEqual())
+        .ifPresent(held -> against.add("after all were started again: " + held.hashes()));
     return Check.of(
         "equal states",
         "The hash of the state is equal on all nodes at equal log index, also when all have read it"
             + " from their disks.",
-        Map.of("states compared", 2L * recorded.stopped().hashes().size()),
+        Map.of(
+            "states compared",
+            (recorded.restarted().isPresent() ? 2L : 1L) * recorded.stopped().hashes().size()),
         against);
   }
 

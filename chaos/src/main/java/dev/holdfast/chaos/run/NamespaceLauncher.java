@@ -26,6 +26,9 @@ final class NamespaceLauncher {
   /// data file.
   private static final String WITHOUT_PERFORMANCE_DATA = "-XX:-UsePerfData";
 
+  /// The clients' log begins anew at this size, so that a soak run cannot fill the disk.
+  private static final long MAX_LOG_BYTES = 256 << 20;
+
   private NamespaceLauncher() {}
 
   static boolean run(RunOptions options, Consumer<String> output)
@@ -33,18 +36,20 @@ final class NamespaceLauncher {
     // Clients and agents log every fault; that is expected.
     Path log = Files.createTempFile("holdfast-chaos-run-", ".log");
     ChildProcess process =
-        Program.of(OwnNamespaces.command(program(options))).errorsTo(log).start();
+        Program.of(OwnNamespaces.command(program(options))).appendErrorsTo(log).start();
     try (BufferedReader lines = process.output()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         output.accept(line);
+        if (Files.size(log) > MAX_LOG_BYTES) {
+          Files.write(log, new byte[0]);
+        }
       }
-      boolean passed =
-          RunInNamespaces.hasPassed(process.waitFor(), () -> LogTail.of("the run", log));
-      if (!passed && options.keep().isPresent()) {
+      int exitCode = process.waitFor();
+      if (exitCode != RunInNamespaces.PASSED && options.keep().isPresent()) {
         Path kept = Files.createDirectories(options.keep().get()).resolve("clients.log");
         Files.copy(log, kept, StandardCopyOption.REPLACE_EXISTING);
       }
-      return passed;
+      return RunInNamespaces.hasPassed(exitCode, () -> LogTail.withoutFrames("the run", log));
     } finally {
       process.kill();
       Files.delete(log);

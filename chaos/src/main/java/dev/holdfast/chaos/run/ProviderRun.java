@@ -86,9 +86,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
   }
 
   private HoldfastClient client(String name) {
-    return HoldfastClient.connect(
-        cluster.grpcAddresses(),
-        ClientOptions.DEFAULT.withCaller(name).withTryTimeout(Duration.ofSeconds(2)));
+    return cluster.client(name, ClientOptions.DEFAULT.withTryTimeout(Duration.ofSeconds(2)));
   }
 
   private DnsUpdateTarget target() {

@@ -76,9 +76,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
     this.stopwatch = stopwatch;
     this.output = output;
     this.observer =
-        HoldfastClient.connect(
-            cluster.grpcAddresses(),
-            ClientOptions.DEFAULT.withCaller("observer").withTryTimeout(Duration.ofMillis(800)));
+        cluster.client("observer", ClientOptions.DEFAULT.withTryTimeout(Duration.ofMillis(800)));
   }
 
   @Override

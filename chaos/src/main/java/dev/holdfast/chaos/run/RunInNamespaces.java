@@ -1,10 +1,11 @@
 package dev.holdfast.chaos.run;
 
+import dev.holdfast.chaos.answer.Stopwatch;
+import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.fault.Capabilities;
 import dev.holdfast.chaos.fault.Fault;
 import dev.holdfast.chaos.fault.schedule.Faults;
-import dev.holdfast.chaos.fault.schedule.Schedule;
 import dev.holdfast.chaos.net.Network;
 import dev.holdfast.chaos.report.Check;
 import dev.holdfast.chaos.report.Page;
@@ -16,26 +17,34 @@ import dev.holdfast.mapping.Advice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A whole run inside its namespaces, from the schedule to the report.
 final class RunInNamespaces {
 
-  private static final int PASSED = 0;
+  private static final Logger LOG = LoggerFactory.getLogger(RunInNamespaces.class);
+
+  static final int PASSED = 0;
   private static final int BROKEN = 10;
+  private static final int CRASHED = 1;
 
   private final RunOptions options;
   private final Capabilities capabilities;
   private final Optional<Network> network;
   private final Consumer<String> output;
+  private final Soak soak;
   private final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
   RunInNamespaces(
@@ -47,10 +56,11 @@ final class RunInNamespaces {
     this.capabilities = capabilities;
     this.network = network;
     this.output = output;
+    this.soak = new Soak(options);
   }
 
   /// Only for a process in its own namespaces.
-  public static void main(String[] arguments) throws Exception {
+  public static void main(String[] arguments) {
     int code;
     try (Network network = Network.here()) {
       RunInNamespaces inside =
@@ -60,6 +70,10 @@ final class RunInNamespaces {
               Optional.of(network),
               System.out::println);
       code = inside.run() ? PASSED : BROKEN;
+    } catch (Exception problem) {
+      // The threads of the clients would keep this process alive for ever.
+      LOG.error("The run has failed", problem);
+      code = CRASHED;
     }
     System.exit(code);
   }
@@ -79,26 +93,9 @@ final class RunInNamespaces {
 
   boolean run() throws Exception {
     List<Fault> faults = ChaosRun.chosen(options, capabilities);
-    Schedule schedule = Schedule.of(options.seed(), options.time(), faults);
-    output.accept("seed %d:%n%s".formatted(options.seed(), schedule.text()));
-    leftOut().forEach(each -> output.accept("left out: " + each));
     TemporaryDirectory directory = TemporaryDirectory.create("holdfast-chaos-run-");
     try {
-      RunReport report =
-          new ClusterRun(
-                  schedule,
-                  network,
-                  options.region(),
-                  options.signed(),
-                  options.staged(),
-                  directory.path(),
-                  output)
-              .run(
-                  recorded -> judge(recorded, faults, directory.path()),
-                  aborted -> report(aborted, faults),
-                  options.keep().map(KeptFiles::new));
-      write(report);
-      output.accept(report.text());
+      RunReport report = run(faults, directory.path());
       output.accept("Report: " + options.report());
       return report.passed();
     } finally {
@@ -106,7 +103,51 @@ final class RunInNamespaces {
     }
   }
 
-  private RunReport judge(ClusterRun.Recorded recorded, List<Fault> faults, Path traces)
+  /// Runs the segments until one fails, and returns the last report.
+  private RunReport run(List<Fault> faults, Path directory) throws Exception {
+    List<Segment> segments = Segment.of(options);
+    output.accept(
+        "seed %d:%n%s"
+            .formatted(options.seed(), segments.getFirst().schedule(options, faults).text()));
+    leftOut().forEach(each -> output.accept("left out: " + each));
+    output.accept("starting three nodes");
+    Stopwatch starting = Stopwatch.start();
+    Testbed testbed;
+    try {
+      testbed = Testbed.start(options, faults, network, directory);
+    } catch (ClusterException failure) {
+      output.accept("a node has failed, so the run ends here");
+      return publish(
+          report(
+              new ClusterRun.Aborted(
+                  failure.getMessage(), List.of(), starting.elapsed(), Duration.ofSeconds(1)),
+              faults));
+    }
+    try (testbed) {
+      Iterator<Segment> remaining = segments.iterator();
+      RunReport report;
+      do {
+        report = publish(run(remaining.next(), faults, testbed));
+      } while (report.passed() && remaining.hasNext());
+      return report;
+    }
+  }
+
+  private RunReport run(Segment segment, List<Fault> faults, Testbed testbed) throws Exception {
+    if (options.segment().isPresent()) {
+      output.accept(
+          "segment %d of %d, %s restarts"
+              .formatted(
+                  segment.number(), segment.count(), segment.mayEndNodes() ? "with" : "without"));
+    }
+    return new ClusterRun(options, segment, segment.schedule(options, faults), testbed, output)
+        .run(
+            recorded -> judge(recorded, segment, faults, testbed),
+            aborted -> report(aborted, faults));
+  }
+
+  private RunReport judge(
+      ClusterRun.Recorded recorded, Segment segment, List<Fault> faults, Testbed testbed)
       throws IOException, InterruptedException {
     output.accept("checking %,d recorded operations".formatted(recorded.history().size()));
     MeasurementChecks figures = new MeasurementChecks(recorded);
@@ -115,9 +156,17 @@ final class RunInNamespaces {
     checks.addAll(recorded.additions());
     checks.add(figures.states());
     checks.add(figures.convergence());
-    checks.add(Traces.check(traces));
-    checks.add(ConsensusRecords.check(traces));
-    checks.add(figures.enough(faults.stream().map(Fault::name).toList()));
+    if (segment.beginsWithStart()) {
+      checks.add(Traces.check(testbed.directory()));
+    }
+    checks.add(ConsensusRecords.check(testbed.consensusRecords(segment)));
+    checks.add(figures.enough(segment.faults(faults).stream().map(Fault::name).toList()));
+    List<String> leftOut = new ArrayList<>(leftOut());
+    if (recorded.measured().isPresent()) {
+      testbed.conclude(recorded);
+      checks = soak.add(segment, checks, recorded.measured().get(), testbed.checkpoint().state());
+      leftOut.addAll(soak.leftOut(segment));
+    }
     return new RunReport(
         options.seed(),
         command(faults),
@@ -128,7 +177,8 @@ final class RunInNamespaces {
         Stream.of(Work.values()).map(work -> series(recorded, work)).toList(),
         recorded.dns().series(),
         checks,
-        leftOut());
+        leftOut,
+        soak.samples());
   }
 
   /// The other checks need a cluster that has recovered, so the failed node is the only violation.
@@ -152,7 +202,8 @@ final class RunInNamespaces {
         Stream.concat(
                 leftOut().stream(),
                 Stream.of("the remaining faults and all other checks, because a node failed"))
-            .toList());
+            .toList(),
+        soak.samples());
   }
 
   private String command(List<Fault> faults) {
@@ -163,7 +214,9 @@ final class RunInNamespaces {
             String.join(",", faults.stream().map(Fault::name).toList()))
         + (options.region() ? " --region" : "")
         + (options.signed() ? " --signed" : "")
-        + (options.staged() ? " --staged" : "");
+        + (options.staged() ? " --staged" : "")
+        + (options.accessControl() ? " --access-control" : "")
+        + options.segment().map(time -> " --segment %ds".formatted(time.toSeconds())).orElse("");
   }
 
   private static WorkSeries series(ClusterRun.Recorded recorded, Work work) {
@@ -186,10 +239,12 @@ final class RunInNamespaces {
         .toList();
   }
 
-  private void write(RunReport report) throws IOException {
+  private RunReport publish(RunReport report) throws IOException {
     Path page = options.report().toAbsolutePath();
     Files.createDirectories(page.getParent());
     Files.writeString(page, Page.of(report));
     Files.writeString(RunOptions.jsonBeside(page), report.json() + "\n");
+    output.accept(report.text());
+    return report;
   }
 }

@@ -6,7 +6,9 @@ import dev.holdfast.spec.trace.AnswerReport;
 import dev.holdfast.spec.trace.TraceCheck;
 import dev.holdfast.spec.trace.TraceReport;
 import dev.holdfast.spec.trace.UnexplainedEvent;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +42,15 @@ public final class Traces {
   /// @param directory holds a trace of each node
   public static Check check(Path directory) throws IOException, InterruptedException {
     return new Traces().judge(directory);
+  }
+
+  /// Deletes the traces of stopped nodes, so that their next start begins new ones.
+  static void discard(Path directory) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jsonl")) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
   }
 
   private Check judge(Path directory) throws IOException, InterruptedException {
@@ -105,12 +116,14 @@ public final class Traces {
   /// The beginning of each section with events.
   private static List<List<String>> sections(Path trace) throws IOException {
     List<List<String>> sections = new ArrayList<>();
-    for (String line : Files.readAllLines(trace)) {
-      if (line.startsWith(START)) {
-        sections.add(new ArrayList<>());
-      }
-      if (sections.getLast().size() <= MAX_EVENTS && line.endsWith("}")) {
-        sections.getLast().add(line);
+    try (BufferedReader lines = Files.newBufferedReader(trace)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        if (line.startsWith(START)) {
+          sections.add(new ArrayList<>());
+        }
+        if (sections.getLast().size() <= MAX_EVENTS && line.endsWith("}")) {
+          sections.getLast().add(line);
+        }
       }
     }
     return sections.stream()

@@ -13,6 +13,7 @@ import dev.holdfast.chaos.history.SentChange;
 import dev.holdfast.chaos.history.Span;
 import dev.holdfast.chaos.judge.audit.AuditJudge;
 import dev.holdfast.chaos.judge.audit.ServedLog;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.JournalChange;
 import dev.holdfast.v1.JournalGap;
@@ -94,6 +95,27 @@ class AuditJudgeTest {
   void aTrueAuditLogPasses() {
     assertThat(judge().violations()).isEmpty();
     assertThat(AuditJudge.COMPARED).allMatch(count -> judge().count(count) >= 3);
+  }
+
+  @Test
+  void aLaterSegmentContinuesWithTheSequenceAndTheRecordsOfItsStart() {
+    ModelStore store = new ModelStore();
+    State start = store.state();
+    AuditEntry.Builder next =
+        entry(1).toBuilder().setSequence(start.audit().next()).setRevision(start.revision() + 1);
+    List<ServedLog> logs =
+        List.of(new ServedLog("a", List.of(next.build()), List.of(), next.getSequence()));
+    assertThat(AuditJudge.judge(new History(), logs, start).violations()).isEmpty();
+    assertThat(AuditJudge.judge(new History(), logs).violations())
+        .extracting(RuleViolation::rule)
+        .containsOnly(AuditJudge.GAPS);
+
+    // The entry says that the name had no records before, but the apex has some at the start.
+    next.getChangesBuilder(0).setNames(0, ModelStore.ZONE);
+    logs = List.of(new ServedLog("a", List.of(next.build()), List.of(), next.getSequence()));
+    assertThat(AuditJudge.judge(new History(), logs, start).violations())
+        .extracting(RuleViolation::rule)
+        .containsOnly(AuditJudge.RECORDS);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.holdfast.chaos.cluster.ResourceUse;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,10 @@ class PageTest {
           2, "cut-ring", "two nodes", "", Duration.ofSeconds(40), Duration.ofSeconds(41), "");
 
   private static RunReport report(Check... checks) {
+    return report(List.of(), checks);
+  }
+
+  private static RunReport report(List<ResourceSample> resources, Check... checks) {
     List<Double> steady = IntStream.range(0, 60).mapToObj(_ -> 20.0).toList();
     List<Double> none = IntStream.range(0, 60).mapToObj(_ -> 0.0).toList();
     return new RunReport(
@@ -42,7 +47,8 @@ class PageTest {
         List.of(new WorkSeries("writes", 1200, steady, none, steady, steady)),
         List.of(new AnswerSeries("a, UDP", 1200, steady, none, none)),
         List.of(checks),
-        List.of("slow-disk: 'strace' is missing (Debian: strace)"));
+        List.of("slow-disk: 'strace' is missing (Debian: strace)"),
+        resources);
   }
 
   private static final Check GOOD =
@@ -51,6 +57,32 @@ class PageTest {
   private static final Check BAD =
       Check.of(
           "DNS answers", "Never <empty>.", Map.of("answers", 9000L), List.of("1.0 s: <empty>"));
+
+  @Test
+  void aSoakRunPlotsEachResourceWithALineForEachProcess() {
+    ResourceUse use = new ResourceUse(30 << 20, 400 << 20, 80, 200, 5 << 20, 1 << 20);
+    List<ResourceSample> samples =
+        IntStream.rangeClosed(1, 3)
+            .mapToObj(i -> new ResourceSample(i, Duration.ofHours(i), "a2", i / 2, 1000, use))
+            .toList();
+
+    String page = Page.of(report(samples, GOOD));
+
+    assertThat(page)
+        .contains(
+            "heap after collection",
+            "resident memory",
+            "threads",
+            "file descriptors",
+            ">disk<",
+            "a2, segment 3: 30.0 MiB",
+            "3:00 h");
+    assertThat(page.split("<line class=.node-a"))
+        .as("seven plots, each with one line")
+        .hasSize(1 + 7);
+    assertThat(report(samples, GOOD).json()).contains("\"heapBytes\":31457280");
+    assertThat(Page.of(report(GOOD))).doesNotContain("heap after collection");
+  }
 
   @Test
   void thePageNeedsNoNetworkAndNoScript() {

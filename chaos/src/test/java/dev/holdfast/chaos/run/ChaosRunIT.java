@@ -148,6 +148,34 @@ class ChaosRunIT {
     assertThat(lines).anyMatch(line -> line.contains("answered like the others"));
   }
 
+  /// Each of the four segments starts all clients anew, and is judged from a checkpoint.
+  @Test
+  @Tag("full-only")
+  void aSoakRunJudgesEverySegmentAndMeasuresProcessesThatLast() throws Exception {
+    RunOptions options =
+        new RunOptions(
+            1,
+            Duration.ofSeconds(84),
+            List.of("replace-node", "target-down"),
+            directory.resolve("run.html"),
+            true,
+            true,
+            true,
+            true,
+            Optional.of(Duration.ofSeconds(21)),
+            Optional.empty());
+    List<String> lines = new ArrayList<>();
+
+    assertThat(ChaosRun.run(options, lines::add)).as(String.join("\n", lines)).isTrue();
+    assertThat(options.report())
+        .content()
+        .contains(
+            "4 segments checked",
+            "12 samples, 3 processes compared",
+            "3 refusals",
+            "heap after collection");
+  }
+
   private static List<String> strings(JsonObject json, String list, String member) {
     return json.getAsJsonArray(list).asList().stream()
         .map(JsonElement::getAsJsonObject)

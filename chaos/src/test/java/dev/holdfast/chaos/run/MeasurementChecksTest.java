@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -78,10 +79,11 @@ class MeasurementChecksTest {
             quorum,
             all,
             stopped,
-            restarted,
+            Optional.of(restarted),
             watched,
             List.of(),
-            broken));
+            broken,
+            Optional.empty()));
   }
 
   private Check enough() {

@@ -52,8 +52,43 @@ class RunOptionsTest {
   @Test
   void refusesATimeTooLongToRecord() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> options(Duration.ofHours(8)))
-        .withMessageStartingWith("--for is 28800 s")
-        .withMessageContaining("the maximum is 3600 s");
+        .isThrownBy(() -> options(Duration.ofDays(8)))
+        .withMessageStartingWith("--for is 691200 s")
+        .withMessageContaining("the maximum is 7 days");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> soak(Duration.ofHours(8), Duration.ofHours(2)))
+        .withMessageStartingWith("--segment is 7200 s, but the maximum is 3600 s");
+  }
+
+  private static RunOptions soak(Duration time, Duration segment) {
+    Path path = Path.of("run").toAbsolutePath();
+    return new RunOptions(
+        7,
+        time,
+        List.of("kill-leader", "cut-ring"),
+        path,
+        false,
+        false,
+        false,
+        true,
+        Optional.of(segment),
+        Optional.of(path));
+  }
+
+  @Test
+  void theArgumentsOfASoakRunParseToTheSameOptions() {
+    RunOptions options = soak(Duration.ofMinutes(4), Duration.ofMinutes(1));
+
+    assertThat(RunOptions.parse(options.arguments().toArray(String[]::new))).isEqualTo(options);
+  }
+
+  @Test
+  void refusesTooFewAndTooShortSegments() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> soak(Duration.ofMinutes(3), Duration.ofMinutes(1)))
+        .withMessageContainingAll("needs 4 segments", "240 s or more");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> soak(Duration.ofMinutes(3), Duration.ZERO))
+        .withMessageStartingWith("--segment is 0 s, which is too short");
   }
 }

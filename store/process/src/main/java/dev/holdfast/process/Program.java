@@ -90,6 +90,12 @@ public final class Program {
     return this;
   }
 
+  /// Like [#errorsTo], but the file may be emptied while the program runs.
+  public Program appendErrorsTo(Path file) {
+    builder.redirectErrorStream(false).redirectError(Redirect.appendTo(file.toFile()));
+    return this;
+  }
+
   /// Separates the errors from the output, and prints them where this JVM prints its own.
   public Program showErrors() {
     builder.redirectErrorStream(false).redirectError(Redirect.INHERIT);

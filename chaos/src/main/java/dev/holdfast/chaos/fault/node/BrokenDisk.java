@@ -69,6 +69,11 @@ public record BrokenDisk(Kind kind) implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     return NodeFaults.one(faultContext, random, this::breakUnder);

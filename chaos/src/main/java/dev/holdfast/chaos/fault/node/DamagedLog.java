@@ -31,6 +31,11 @@ public record DamagedLog() implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     return NodeFaults.one(faultContext, random, DamagedLog::damage);

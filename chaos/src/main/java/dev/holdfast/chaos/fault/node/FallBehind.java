@@ -35,6 +35,11 @@ public record FallBehind() implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     return NodeFaults.one(faultContext, random, node -> keepAway(faultContext, node));

@@ -23,6 +23,11 @@ public record Kill(NodeSelection victims) implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     return NodeFaults.each(faultContext, victims, random, NodeProcess::kill, NodeProcess::start);

@@ -55,7 +55,8 @@ public record LeadershipTransfers() implements Fault {
             }));
   }
 
-  private static void transfer(HoldfastClient operator, String to) {
+  /// Makes one attempt.
+  public static void transfer(HoldfastClient operator, String to) {
     try {
       operator.membership().transfer(TransferLeadershipRequest.newBuilder().setNodeId(to).build());
     } catch (HoldfastException _) {

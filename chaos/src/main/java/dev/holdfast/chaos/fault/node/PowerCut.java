@@ -35,6 +35,11 @@ public record PowerCut(NodeSelection victims) implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     List<NodeProcess> nodes = faultContext.reserve(victims, random);

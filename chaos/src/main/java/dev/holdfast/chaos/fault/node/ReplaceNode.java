@@ -38,6 +38,11 @@ public record ReplaceNode() implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     return NodeFaults.one(faultContext, random, lost -> begin(faultContext, lost));

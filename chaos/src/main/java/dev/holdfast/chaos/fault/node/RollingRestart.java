@@ -27,6 +27,11 @@ public record RollingRestart() implements Fault {
   }
 
   @Override
+  public boolean endsNode() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
     List<NodeProcess> nodes = faultContext.reserve(NodeSelection.ALL, random);
     if (nodes.isEmpty()) {

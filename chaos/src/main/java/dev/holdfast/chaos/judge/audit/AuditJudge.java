@@ -4,11 +4,14 @@ import dev.holdfast.chaos.history.Endpoint;
 import dev.holdfast.chaos.history.History;
 import dev.holdfast.chaos.history.Read;
 import dev.holdfast.chaos.history.RequestedChange;
+import dev.holdfast.chaos.judge.HistoryText;
 import dev.holdfast.chaos.judge.JudgeResult;
 import dev.holdfast.chaos.judge.JudgeResultBuilder;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.JournalChange;
 import dev.holdfast.v1.JournalGap;
+import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,20 +72,33 @@ public final class AuditJudge {
 
   /// @param logs read after all clients have stopped
   public static JudgeResult judge(History history, List<ServedLog> logs) {
+    return judge(history, logs, State.EMPTY);
+  }
+
+  /// @param logs the entries that follow those of `start`
+  /// @param start the state before the first operation of the history
+  public static JudgeResult judge(History history, List<ServedLog> logs, State start) {
     JudgeResultBuilder result = new JudgeResultBuilder();
     List<SentRequest> requests = SentRequest.allIn(history);
     for (ServedLog log : logs) {
       AuditJudge judge = new AuditJudge(result, log);
-      judge.play();
+      judge.play(start);
       judge.match(requests);
       history.all(Read.class).forEach(judge::compare);
     }
     return result.judgeResult("audit log");
   }
 
-  private void play() {
-    long sequence = 0;
-    long revision = 0;
+  private void play(State start) {
+    long sequence = start.audit().last();
+    long revision = start.revision();
+    for (Zone zone : start.zones().all()) {
+      zone.endpoints()
+          .forEach((owner, endpoint) ->
+              records
+                  .computeIfAbsent(owner.toString(), _ -> new TreeMap<>())
+                  .put(start.revision(), HistoryText.endpoint(owner, endpoint.live()).sets()));
+    }
     for (AuditEntry entry : log.entries()) {
       skip(sequence, entry.getSequence(), new Revisions(revision, entry.getRevision()));
       apply(entry);

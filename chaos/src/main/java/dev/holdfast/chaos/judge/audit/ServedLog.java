@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The whole audit log, as one node has served it.
+/// The audit log after some sequence, as one node has served it.
 ///
 /// @param gaps the entries that the node says it lacks
 /// @param newest the sequence of the last entry that the node has applied
@@ -18,10 +18,11 @@ public record ServedLog(String node, List<AuditEntry> entries, List<JournalGap> 
 
   /// @param journal reads one page at that node
   public static ServedLog read(
-      String node, Function<ReadJournalRequest, ReadJournalResponse> journal) {
+      String node, long afterSequence, Function<ReadJournalRequest, ReadJournalResponse> journal) {
     List<AuditEntry> entries = new ArrayList<>();
     List<JournalGap> gaps = new ArrayList<>();
-    ReadJournalRequest.Builder request = ReadJournalRequest.newBuilder().setLimit(PAGE);
+    ReadJournalRequest.Builder request =
+        ReadJournalRequest.newBuilder().setLimit(PAGE).setAfterSequence(afterSequence);
     ReadJournalResponse page;
     do {
       page = journal.apply(request.build());

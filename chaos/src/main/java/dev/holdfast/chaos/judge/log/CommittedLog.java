@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.judge.log;
 
 import dev.holdfast.chaos.judge.RuleViolation;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.codec.LogEntry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,9 +18,9 @@ import java.util.TreeMap;
 /// for the missing part. A node that is behind may hold entries that no other node has and that
 /// Raft would remove; a node that holds a later entry of the same log may not.
 ///
-/// @param entries with and without commands, by index, from the beginning of the log
+/// @param entries with and without commands, by index, from the one after `start`
 public record CommittedLog(
-    NavigableMap<Long, LogEntry> entries, List<RuleViolation> disagreements) {
+    Checkpoint start, NavigableMap<Long, LogEntry> entries, List<RuleViolation> disagreements) {
 
   private static final String AGREE = "logs agree";
 
@@ -27,6 +28,12 @@ public record CommittedLog(
   /// @param archive log files that nodes have deleted, and those of removed nodes
   public static CommittedLog of(Map<String, Path> dataDirectories, LogArchive archive)
       throws IOException {
+    return after(Checkpoint.BEGINNING, dataDirectories, archive);
+  }
+
+  /// The part of the log that follows a checkpoint.
+  public static CommittedLog after(
+      Checkpoint start, Map<String, Path> dataDirectories, LogArchive archive) throws IOException {
     List<NodeLog> logs = new ArrayList<>();
     for (Map.Entry<String, Path> node : new TreeMap<>(dataDirectories).entrySet()) {
       logs.add(NodeLog.of(node.getKey(), node.getValue(), archive.of(node.getKey())));
@@ -36,13 +43,17 @@ public record CommittedLog(
         logs.add(NodeLog.ofGone(gone, archive.of(gone)));
       }
     }
-    return of(logs);
+    return after(start, logs);
   }
 
   public static CommittedLog of(List<NodeLog> logs) {
-    NavigableMap<Long, RaftEntry> agreed = agreed(logs);
+    return after(Checkpoint.BEGINNING, logs);
+  }
+
+  public static CommittedLog after(Checkpoint start, List<NodeLog> logs) {
+    NavigableMap<Long, RaftEntry> agreed = agreed(logs, start.index());
     List<RuleViolation> violations = new ArrayList<>();
-    if (agreed.isEmpty() || agreed.firstKey() > 0) {
+    if (!agreed.containsKey(start.index() + 1)) {
       violations.add(
           new RuleViolation(
               AGREE,
@@ -52,7 +63,14 @@ public record CommittedLog(
     logs.forEach(log -> compare(log, agreed, violations));
     NavigableMap<Long, LogEntry> entries = new TreeMap<>();
     agreed.forEach((index, entry) -> entries.put(index, decoded(entry)));
-    return new CommittedLog(entries, violations);
+    return new CommittedLog(start, entries, violations);
+  }
+
+  /// Replays the entries up to `index`, or all entries if the log ends before it.
+  public Checkpoint checkpointAt(long index) {
+    NavigableMap<Long, LogEntry> before = entries.headMap(index, true);
+    State state = Replay.of(new CommittedLog(start, before, List.of()), new Replay.Audience() {});
+    return new Checkpoint(before.isEmpty() ? start.index() : before.lastKey(), state);
   }
 
   private static LogEntry decoded(RaftEntry entry) {
@@ -63,7 +81,7 @@ public record CommittedLog(
 
   /// The entries that more than half of the nodes with that part of the log hold, up to the first
   /// index without any.
-  private static NavigableMap<Long, RaftEntry> agreed(List<NodeLog> logs) {
+  private static NavigableMap<Long, RaftEntry> agreed(List<NodeLog> logs, long after) {
     NavigableMap<Long, RaftEntry> agreed = new TreeMap<>();
     long first =
         logs.stream()
@@ -71,7 +89,7 @@ public record CommittedLog(
             .mapToLong(log -> log.entries().firstKey())
             .min()
             .orElse(0);
-    for (long index = first; ; index++) {
+    for (long index = Math.max(first, after + 1); ; index++) {
       RaftEntry most = most(logs, index);
       if (most == null) {
         return agreed;

@@ -18,10 +18,11 @@ public final class LogArchive {
 
   private static final Pattern COMPLETE = Pattern.compile("log_\\d+-\\d+");
 
-  private static final int ORDER_DIGITS = 6;
+  private static final int ORDER_DIGITS = 9;
 
   private final Path directory;
   private int files;
+  private long discardedIndex = -1;
 
   private LogArchive(Path directory) {
     this.directory = directory;
@@ -39,11 +40,30 @@ public final class LogArchive {
       SortedSet<String> names = new TreeSet<>();
       known.forEach(file -> names.add(name(file).substring(ORDER_DIGITS + 1)));
       for (Path file : complete(dataDirectory)) {
-        if (!names.contains(name(file))) {
-          link(file, kept.resolve("%06d-%s".formatted(++files, name(file))));
+        if (!names.contains(name(file)) && lastIndex(file) > discardedIndex) {
+          link(file, kept.resolve("%09d-%s".formatted(++files, name(file))));
         }
       }
     }
+  }
+
+  /// Deletes the files that end at or before `index`, and does not link them again.
+  public synchronized void discardUpTo(long index) throws IOException {
+    discardedIndex = index;
+    for (String node : nodes()) {
+      for (Path file : of(node)) {
+        if (lastIndex(file) <= index) {
+          Files.delete(file);
+        }
+      }
+      if (of(node).isEmpty()) {
+        Files.delete(directory.resolve(node));
+      }
+    }
+  }
+
+  private static long lastIndex(Path file) {
+    return Long.parseLong(name(file).substring(name(file).lastIndexOf('-') + 1));
   }
 
   private static List<Path> complete(Path dataDirectory) throws IOException {

@@ -2,13 +2,12 @@ package dev.holdfast.chaos.judge.log;
 
 import dev.holdfast.chaos.history.Position;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.codec.LogEntry;
 
-/// Applies the committed log to a new state.
+/// Applies the committed log to the state of its checkpoint.
 public final class Replay {
 
   private Replay() {}
@@ -25,7 +24,10 @@ public final class Replay {
 
   /// @return the last state
   public static State of(CommittedLog log, Audience audience) {
-    State state = State.begunIn(Formats.OLDEST);
+    State state = log.start().state();
+    if (log.start().index() >= 0) {
+      audience.reached(log.start().index(), state);
+    }
     for (var indexed : log.entries().entrySet()) {
       LogEntry entry = indexed.getValue();
       state = Protocol.reaching(state, entry.formatVersion());

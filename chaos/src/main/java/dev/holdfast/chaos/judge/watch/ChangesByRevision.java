@@ -36,7 +36,7 @@ final class ChangesByRevision implements Replay.Audience {
 
   static ChangesByRevision of(CommittedLog log, Set<Long> wanted) {
     ChangesByRevision changeIndex = new ChangesByRevision(wanted);
-    changeIndex.keep(State.EMPTY);
+    changeIndex.keep(log.start().state());
     Replay.of(log, changeIndex);
     return changeIndex;
   }

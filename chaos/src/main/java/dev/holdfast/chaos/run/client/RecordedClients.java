@@ -32,7 +32,7 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
     String session = "%s@%dms".formatted(name, stopwatch.elapsed().toMillis());
     return HoldfastClient.connect(
         cluster.grpcAddresses(),
-        LONG_TIMEOUTS.withCaller(name),
+        cluster.identify(name, LONG_TIMEOUTS),
         List.of(new Recorder(history, session, stopwatch), interceptor));
   }
 
@@ -46,22 +46,30 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
   }
 
   /// A client that begins at this node, and uses others only if it does not answer.
-  HoldfastClient first(String name, NodeProcess node) {
+  HoldfastClient first(String principal, String session, NodeProcess node) {
     List<String> addresses = new ArrayList<>(cluster.grpcAddresses());
     Collections.rotate(addresses, -addresses.indexOf(node.grpcAddress()));
-    return connect(name, addresses, LONG_TIMEOUTS);
+    return connect(principal, session, addresses, LONG_TIMEOUTS);
   }
 
   /// A client that uses only this node, with a short timeout.
-  HoldfastClient only(String name, NodeProcess node) {
+  HoldfastClient only(String principal, String session, NodeProcess node) {
     return connect(
-        name,
+        principal,
+        session,
         List.of(node.grpcAddress()),
         LONG_TIMEOUTS.withDeadline(Duration.ofSeconds(2)).withTryTimeout(Duration.ofSeconds(1)));
   }
 
   private HoldfastClient connect(String name, List<String> addresses, ClientOptions options) {
+    return connect(name, name, addresses, options);
+  }
+
+  private HoldfastClient connect(
+      String principal, String session, List<String> addresses, ClientOptions options) {
     return HoldfastClient.connect(
-        addresses, options.withCaller(name), List.of(new Recorder(history, name, stopwatch)));
+        addresses,
+        cluster.identify(principal, options),
+        List.of(new Recorder(history, session, stopwatch)));
   }
 }

@@ -31,6 +31,7 @@ public final class WorkloadClients implements Agents {
   private final RecordedClients callers;
   private final Samples samples;
   private final long seed;
+  private final long generationOffset;
   private final Backpressure backpressure = new Backpressure();
   private final List<EnactorControl> controls =
       IntStream.rangeClosed(1, ENACTORS).mapToObj(i -> new EnactorControl("enactor-" + i)).toList();
@@ -45,7 +46,10 @@ public final class WorkloadClients implements Agents {
   private volatile boolean repeats;
   private volatile boolean going = true;
 
-  public WorkloadClients(RecordedClients callers, Samples samples, long seed) {
+  /// @param generationOffset the result of [Zone#renumber], or 0 in a new zone
+  public WorkloadClients(
+      RecordedClients callers, Samples samples, long seed, long generationOffset) {
+    this.generationOffset = generationOffset;
     this.callers = callers;
     this.samples = samples;
     this.seed = seed;
@@ -79,12 +83,13 @@ public final class WorkloadClients implements Agents {
     read(node, Work.REVISION_READS);
     read(node, Work.LOCAL_READS);
     String name = "watcher-" + node.id();
-    endless.add(ClientLoop.start(name, new Watcher(keep(callers.first(name, node)), watched)));
+    endless.add(
+        ClientLoop.start(name, new Watcher(keep(callers.first("watcher", name, node)), watched)));
   }
 
   private void read(NodeProcess node, Work work) {
     String name = "reader-%s-%s".formatted(node.id(), work.name().toLowerCase(Locale.ROOT));
-    HoldfastClient client = keep(callers.only(name, node));
+    HoldfastClient client = keep(callers.only("reader", name, node));
     Random random = new Random(seed + name.hashCode());
     steady.add(
         ClientLoop.start(
@@ -95,7 +100,9 @@ public final class WorkloadClients implements Agents {
     String name = "planner-" + number;
     HoldfastClient client = keep(callers.anywhere(name));
     steady.add(
-        ClientLoop.start(name, backpressure.slowing(new PlannerClient(client, samples, gate))));
+        ClientLoop.start(
+            name,
+            backpressure.slowing(new PlannerClient(client, samples, gate, generationOffset))));
   }
 
   private ClientLoop enact(int kind, String name) {
@@ -115,6 +122,11 @@ public final class WorkloadClients implements Agents {
   private synchronized HoldfastClient keep(HoldfastClient client) {
     clients.add(client);
     return client;
+  }
+
+  /// The offset keeps the ids of one segment apart from those that the store remembers of the last.
+  String requestId(String writer, long number) {
+    return "%s-%d-%d".formatted(writer, generationOffset, number);
   }
 
   boolean repeats() {

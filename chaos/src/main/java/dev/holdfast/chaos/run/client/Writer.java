@@ -70,7 +70,7 @@ final class Writer implements ClientLoop.Step {
         PutRecordSetsRequest.newBuilder()
             .setHeader(
                 RequestHeader.newBuilder()
-                    .setRequestId("%s-%d".formatted(name, number))
+                    .setRequestId(crowd.requestId(name, number))
                     .setReason("put number " + number))
             .addRecordSets(Zone.addresses(number, Family.A).setName(at));
     if (random.nextInt(3) == 0) {

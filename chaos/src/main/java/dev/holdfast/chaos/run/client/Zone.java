@@ -91,15 +91,29 @@ public final class Zone {
         .addAllValues(PlanAddresses.of(number, family));
   }
 
-  static List<PlannedEndpoint> plan(long generation) {
-    return PLANNED.stream().map(name -> planned(name, generation)).toList();
+  static List<PlannedEndpoint> plan(long number) {
+    return PLANNED.stream().map(name -> planned(name, number)).toList();
   }
 
   /// Creates the zone, with contents at every name.
   public static void create(HoldfastClient client) {
     client.zones().create(CREATE);
     long generation = client.plans().open(FIRST);
-    List<PlannedEndpoint> contents = new ArrayList<>(plan(generation));
+    fill(client, generation, generation);
+  }
+
+  /// Gives every name the addresses of number 1 again. An address holds only 16 bits, which the
+  /// generations of a soak run exceed.
+  ///
+  /// @return what to subtract from the generation of a later plan to get its number
+  public static long renumber(HoldfastClient client) {
+    long generation = client.plans().open(FIRST);
+    fill(client, generation, 1);
+    return generation - 1;
+  }
+
+  private static void fill(HoldfastClient client, long generation, long number) {
+    List<PlannedEndpoint> contents = new ArrayList<>(plan(number));
     written().forEach(name -> contents.add(planned(name, 1)));
     client.plans().seal(FIRST, client.plans().stage(generation, contents));
     client

@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  holdfast chaos run --for 10m",
       "  holdfast chaos run --for 10m --region",
+      "  holdfast chaos run --for 2h --region --signed --staged --access-control",
       "  holdfast chaos run --faults kill-leader,cut-ring,clock-ahead --for 2m",
       "  holdfast chaos run --seed 42 --for 10m --report run.html --json | tail -n 1"
     })
@@ -58,8 +59,18 @@ public final class RunChaos implements Callable<Integer> {
       paramLabel = "TIME",
       converter = Durations.class,
       description =
-          "How long to inject faults, such as 90s or 10m. The maximum is 1h. Default: 10m.")
+          "How long to inject faults, such as 90s or 10m. A run of more than 1h is a soak run: see --segment. The maximum is 7d. Default: 10m.")
   private Duration time = Duration.ofMinutes(10);
+
+  @Option(
+      names = "--segment",
+      paramLabel = "TIME",
+      converter = Durations.class,
+      description =
+          "Make a soak run: check the results after each segment of this length, and fail if the"
+              + " nodes leak memory, threads, file descriptors or disk space. Default: 10m if --for"
+              + " is more than 1h, and otherwise no soak run.")
+  private Optional<Duration> segment = Optional.empty();
 
   @Option(
       names = "--seed",
@@ -99,6 +110,11 @@ public final class RunChaos implements Callable<Integer> {
           "Also roll out correct and faulty plan files in stages, with a gate and failing"
               + " backends.")
   private boolean staged;
+
+  @Option(
+      names = "--access-control",
+      description = "Enable mTLS and access control, with the least role that each client needs.")
+  private boolean accessControl;
 
   @Option(
       names = "--keep",
@@ -164,6 +180,8 @@ public final class RunChaos implements Callable<Integer> {
           region,
           signed,
           staged,
+          accessControl,
+          segment,
           keep);
     } catch (IllegalArgumentException wrong) {
       throw CommandException.usage(wrong.getMessage());

@@ -72,12 +72,16 @@ public final class CertificateAuthority {
 
   /// Creates an authority with a new key and a self-signed certificate.
   public static CertificateAuthority create(String cluster, Duration validity) {
+    return create(cluster, Instant.now().minus(SKEW), validity.plus(SKEW));
+  }
+
+  /// Creates an authority whose certificate is valid from `from`.
+  public static CertificateAuthority create(String cluster, Instant from, Duration validity) {
     byte[] name = CertificateContent.name(cluster, COMMON_NAME);
     try {
       KeyPair pair = NewKeyPair.create();
-      Instant now = Instant.now();
       CertificateContent content =
-          new CertificateContent(name, pair.getPublic(), now.minus(SKEW), now.plus(validity))
+          new CertificateContent(name, pair.getPublic(), from, from.plus(validity))
               .with(BASIC_CONSTRAINTS, true, Der.sequence(Der.bool(true), Der.integer(NO_OTHERS)))
               .with(KEY_USAGE, true, Der.bits(1, SIGNS_CERTIFICATES_AND_LISTS))
               .with(SUBJECT_KEY, false, Der.octets(keyIdentifier(pair.getPublic())));
@@ -124,11 +128,17 @@ public final class CertificateAuthority {
   /// @param hosts the names and addresses by which others reach the node
   public IssuedCertificate node(
       String cluster, String id, Collection<String> hosts, Duration validity) {
+    return node(cluster, id, hosts, Instant.now().minus(SKEW), validity);
+  }
+
+  /// Issues a certificate for a node that is valid from `from`.
+  public IssuedCertificate node(
+      String cluster, String id, Collection<String> hosts, Instant from, Duration validity) {
     List<byte[]> names = new ArrayList<>();
     names.add(CertificateContent.uri(PeerNames.nodeUri(cluster, id)));
     names.add(CertificateContent.host(PeerNames.clusterName(cluster)));
     hosts.forEach(host -> names.add(CertificateContent.host(host)));
-    return issue(id, names, List.of(SERVER, CLIENT), Instant.now().minus(SKEW), validity);
+    return issue(id, names, List.of(SERVER, CLIENT), from, validity);
   }
 
   /// Issues a certificate for a caller.

@@ -1,0 +1,54 @@
+package dev.holdfast.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.fault.Fault;
+import dev.holdfast.chaos.fault.schedule.Faults;
+import dev.holdfast.chaos.fault.schedule.Schedule;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SegmentTest {
+
+  private static RunOptions options(Duration time) {
+    return new RunOptions(
+        7, time, List.of(), Path.of("run.html"), false, false, false, Optional.empty());
+  }
+
+  @Test
+  void aRunOfAnHourIsOneSegmentWithTheScheduleOfItsSeed() {
+    RunOptions options = options(Duration.ofHours(1));
+
+    assertThat(Segment.of(options))
+        .singleElement()
+        .matches(it -> it.mayEndNodes() && it.beginsWithStart() && it.endsWithRestart())
+        .extracting(it -> it.schedule(options, Faults.all()))
+        .isEqualTo(Schedule.of(7, Duration.ofHours(1), Faults.all()));
+  }
+
+  @Test
+  void theSecondHalfOfASoakRunKeepsItsProcessesUntilTheEnd() {
+    RunOptions options = options(Duration.ofHours(2));
+    List<Segment> segments = Segment.of(options);
+
+    assertThat(segments)
+        .filteredOn(Segment::endsWithRestart)
+        .map(Segment::number)
+        .containsExactly(1, 2, 3, 4, 5, 6, 12);
+    assertThat(segments)
+        .filteredOn(Segment::beginsWithStart)
+        .map(Segment::number)
+        .containsExactly(1, 2, 3, 4, 5, 6, 7);
+    assertThat(segments.get(5).faults(Faults.all())).isEqualTo(Faults.all());
+    assertThat(segments.get(6).faults(Faults.all()))
+        .map(Fault::name)
+        .contains("pause-leader", "cut-ring")
+        .doesNotContain("kill-leader", "replace-node");
+    assertThat(segments)
+        .map(it -> it.schedule(options, Faults.all()).seed())
+        .doesNotHaveDuplicates();
+  }
+}
