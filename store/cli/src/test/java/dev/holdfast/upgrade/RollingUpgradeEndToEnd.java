@@ -78,9 +78,9 @@ class RollingUpgradeEndToEnd {
 
   private static final Edit ALL_CHECKS_PASS =
       new Edit(
-          Path.of("../agents/src/main/java/dev/holdfast/agents/health/BackendState.java"),
-          "succeeded ? Health.UP : Health.DOWN",
-          "Health.UP");
+          Path.of("../agents/src/main/java/dev/holdfast/agents/health/HealthChecks.java"),
+          "if (backend.state.add(failure.isEmpty(), began)) {",
+          "failure = Optional.empty(); if (backend.state.add(true, began)) {");
 
   /// A resolver would wait less, but a busy machine can stop a node's JVM for seconds.
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
