@@ -26,9 +26,9 @@ final class AccessControl {
   private static final Map<AccessRole, List<String>> PRINCIPALS =
       Map.of(
           AccessRole.ACCESS_ROLE_ADMIN,
-          List.of(Cluster.OPERATOR, "stager"),
+          List.of(Cluster.OPERATOR, "stager", "signer"),
           AccessRole.ACCESS_ROLE_OPERATOR,
-          List.of("git-operator", "outside-operator", "region", "signer"),
+          List.of("git-operator", "outside-operator", "region"),
           AccessRole.ACCESS_ROLE_PLANNER,
           List.of(
               "planner-1",

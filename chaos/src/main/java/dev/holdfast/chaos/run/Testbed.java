@@ -176,8 +176,11 @@ final class Testbed implements AutoCloseable {
     RecordedClients unjudged = new RecordedClients(cluster, new History(), Stopwatch.start());
     try (HoldfastClient operator = unjudged.forSetUp(Cluster.OPERATOR)) {
       removeOtherZones(operator);
-      if (!next.beginsWithStart()) {
-        var _ = new States(cluster, unjudged).await();
+    }
+    if (!next.beginsWithStart()) {
+      var _ = new States(cluster, unjudged).await();
+      // A recorded client knows only the calls that make a command.
+      try (HoldfastClient operator = cluster.client(Cluster.OPERATOR)) {
         openTraces.beginTerm(operator);
       }
     }
