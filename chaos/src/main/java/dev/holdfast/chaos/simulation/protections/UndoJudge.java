@@ -123,7 +123,10 @@ final class UndoJudge {
 
   private void noteUnreached(Act act, Chronicle.Sealed sealed, Slot slot) {
     Undone value = new Undone(slot, slot.in(sealed.plan().files()), sealed.plan());
-    if (value.isIn(act.before()) || value.isIn(act.after()) || isSuperseded(act.before(), value)) {
+    if (value.isIn(act.before())
+        || value.isIn(act.after())
+        || isSuperseded(act.before(), value)
+        || isReplacedAndDeleted(value)) {
       return;
     }
     Optional<Situation> exemption = whyNotRejected(act, sealed, slot);
@@ -142,6 +145,15 @@ final class UndoJudge {
         && !live.plan().isManual()
         && live.plan().generation() > value.plan.generation()
         && value.slot.in(live.plan().files()).equals(value.slot.in(view));
+  }
+
+  /// Whether the plan is deleted, and newer files have replaced its value. Neither an enactor nor a
+  /// planner can bring the value then, so whoever states it again makes a change of their own.
+  private boolean isReplacedAndDeleted(Undone value) {
+    return chronicle.isDeleted(value.plan)
+        && chronicle.plans().tailMap(value.plan.generation() + 1).values().stream()
+            .filter(it -> !it.plan().isManual() && it.names().contains(value.slot.owner()))
+            .anyMatch(it -> !value.value.equals(value.slot.in(it.plan().files())));
   }
 
   private Optional<Situation> whyNotRejected(Act act, Chronicle.Sealed sealed, Slot slot) {

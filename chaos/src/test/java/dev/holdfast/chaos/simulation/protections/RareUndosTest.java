@@ -544,6 +544,29 @@ public class RareUndosTest {
     assertThat(run.addresses("n2")).hasSize(3);
   }
 
+  /// The order of seed 107005090.
+  @Test
+  public void aPersonMayBringAValueThatNewerFilesHadReplacedBeforeItsPlanWasRolledBack() {
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    commit("n1 n2", fixed(3));
+    long wrong = lastPlan();
+    PlanFiles oldFiles = run.files();
+    commit("n2", fixed(4));
+    run.operator.send(new Command.CleanUp(1, Commands.HOUR, Optional.empty()));
+    rollBack(wrong);
+
+    run.operator.submit(oldFiles, name("n2")::equals);
+    run.operator.unfreezeNames();
+    run.operator.send(
+        new Command.EnactPlan(
+            lastPlan(),
+            new Command.Scope.Named(List.of(name("n2"))),
+            Command.Mode.INDEPENDENT,
+            List.of()));
+
+    assertThat(run.addresses("n2")).containsExactlyElementsOf(fixed(3).values());
+  }
+
   /// The order of seed 86008752.
   @Test
   public void aNewNameWaitsForItsParentWhoseAddressesAreRejected() {
