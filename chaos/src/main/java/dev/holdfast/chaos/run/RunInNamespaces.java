@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,10 +104,9 @@ final class RunInNamespaces {
 
   /// Runs the segments until one fails, and returns the last report.
   private RunReport run(List<Fault> faults, Path directory) throws Exception {
-    List<Segment> segments = Segment.of(options);
+    Segment segment = Segment.first(options);
     output.accept(
-        "seed %d:%n%s"
-            .formatted(options.seed(), segments.getFirst().schedule(options, faults).text()));
+        "seed %d:%n%s".formatted(options.seed(), segment.schedule(options, faults).text()));
     leftOut().forEach(each -> output.accept("left out: " + each));
     output.accept("starting three nodes");
     Stopwatch starting = Stopwatch.start();
@@ -124,11 +122,11 @@ final class RunInNamespaces {
               faults));
     }
     try (testbed) {
-      Iterator<Segment> remaining = segments.iterator();
-      RunReport report;
-      do {
-        report = publish(run(remaining.next(), faults, testbed));
-      } while (report.passed() && remaining.hasNext());
+      RunReport report = publish(run(segment, faults, testbed));
+      while (report.passed() && !segment.isLast()) {
+        segment = segment.next(options, soak.elapsed());
+        report = publish(run(segment, faults, testbed));
+      }
       return report;
     }
   }
@@ -136,9 +134,12 @@ final class RunInNamespaces {
   private RunReport run(Segment segment, List<Fault> faults, Testbed testbed) throws Exception {
     if (options.segment().isPresent()) {
       output.accept(
-          "segment %d of %d, %s restarts"
+          "segment %d, %s restarts, begins after %d of %d minutes"
               .formatted(
-                  segment.number(), segment.count(), segment.mayEndNodes() ? "with" : "without"));
+                  segment.number(),
+                  segment.mayEndNodes() ? "with" : "without",
+                  soak.elapsed().toMinutes(),
+                  options.time().toMinutes()));
     }
     return new ClusterRun(options, segment, segment.schedule(options, faults), testbed, output)
         .run(

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The options of `holdfast chaos run`.
 ///
 /// @param seed the number from which the schedule is generated
-/// @param time how long faults are injected
+/// @param time how long faults are injected, or how long a soak run lasts
 /// @param faults the names of the faults, in any order; empty for all that are possible here
 /// @param report the path of the HTML report
 /// @param region whether to add the load of `holdfast bench region`

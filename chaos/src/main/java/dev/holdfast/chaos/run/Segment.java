@@ -2,40 +2,48 @@ package dev.holdfast.chaos.run;
 
 import dev.holdfast.chaos.fault.Fault;
 import dev.holdfast.chaos.fault.schedule.Schedule;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /// A part of a run that has its own clients and faults, and is judged on its own. An ordinary run
 /// is one segment.
 ///
-/// @param number from 1 to `count`
-/// @param restarting how many segments, from the first on, may end the processes of nodes. The
-///   later ones keep them running, so that a leak can add up
-record Segment(int number, int count, int restarting) {
+/// A soak run ends by the clock. On a busy machine a segment takes much longer than its schedule,
+/// because each fault waits until the nodes have recovered, so the number of segments is not known
+/// in advance.
+///
+/// @param number from 1 on
+/// @param restarting how many segments so far may end the processes of nodes. The later ones keep
+///   them running, so that a leak can add up
+record Segment(int number, int restarting, boolean isLast) {
 
   /// Growth needs a baseline and two more samples of one process.
   private static final int MIN_WITHOUT_RESTARTS = 1 + GrowthJudge.CONFIRMATIONS;
 
   static final int MIN_IN_SOAK = 1 + MIN_WITHOUT_RESTARTS;
 
-  static List<Segment> of(RunOptions options) {
-    if (options.segment().isEmpty()) {
-      return List.of(new Segment(1, 1, 1));
+  static Segment first(RunOptions options) {
+    return new Segment(1, 1, options.segment().isEmpty());
+  }
+
+  /// @param elapsed the time that the run has taken up to the end of this segment
+  Segment next(RunOptions options, Duration elapsed) {
+    Duration left = options.time().minus(elapsed);
+    if (mayEndNodes()
+        && left.compareTo(elapsed) > 0
+        && left.compareTo(options.segmentTime().multipliedBy(MIN_IN_SOAK)) >= 0) {
+      return new Segment(number + 1, number + 1, false);
     }
-    int count = (int) Math.ceilDiv(options.time().toMillis(), options.segmentTime().toMillis());
-    int restarting = count - Math.max(MIN_WITHOUT_RESTARTS, count / 2);
-    return IntStream.rangeClosed(1, count)
-        .mapToObj(number -> new Segment(number, count, restarting))
-        .toList();
+    return new Segment(
+        number + 1,
+        restarting,
+        number + 1 - restarting >= MIN_WITHOUT_RESTARTS
+            && left.compareTo(options.segmentTime()) <= 0);
   }
 
   boolean isFirst() {
     return number == 1;
-  }
-
-  boolean isLast() {
-    return number == count;
   }
 
   boolean mayEndNodes() {

@@ -105,7 +105,7 @@ final class Soak {
   /// @return the last result of every check so far, and those of growth and limits
   List<Check> add(Segment segment, List<Check> checks, Measured measured, State state)
       throws IOException {
-    Duration at = stopwatch.elapsed();
+    Duration at = elapsed();
     long storedBytes = encodedBytes(state);
     measured
         .nodes()
@@ -165,6 +165,10 @@ final class Soak {
     return limitsReached.keySet().stream().filter(name -> limitsReached.get(name) == 0);
   }
 
+  Duration elapsed() {
+    return stopwatch.elapsed();
+  }
+
   List<ResourceSample> samples() {
     return List.copyOf(samples);
   }
@@ -173,8 +177,7 @@ final class Soak {
   List<String> leftOut(Segment segment) {
     List<String> leftOut = new ArrayList<>();
     if (!segment.isLast()) {
-      leftOut.add(
-          "the segments after number %d, of %d".formatted(segment.number(), segment.count()));
+      leftOut.add("the segments after number " + segment.number());
     }
     if (!segment.mayEndNodes()) {
       leftOut.add(

@@ -15,6 +15,7 @@ import org.xbill.DNS.DNSSEC;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.RRSIGRecord;
 import org.xbill.DNS.RRset;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
@@ -23,7 +24,13 @@ final class Validator {
 
   private static final int MAX_VIOLATIONS = 20;
 
+  private record Signed(Set<Record> records, RRSIGRecord signature, DNSKEYRecord key) {}
+
   private final ResolverCaches caches;
+
+  /// Most responses repeat a signature, and verifying it again would take CPU time from the nodes.
+  private final Set<Signed> verified = ConcurrentHashMap.newKeySet();
+
   private final Map<Integer, DNSKEYRecord> keys = new ConcurrentHashMap<>();
   private final Set<Integer> zoneSigners = new HashSet<>();
   private final Set<String> violations = new LinkedHashSet<>();
@@ -70,6 +77,17 @@ final class Validator {
     }
   }
 
+  private void verify(RRset set, RRSIGRecord signature, DNSKEYRecord key, Instant sent)
+      throws DNSSEC.DNSSECException {
+    Signed signed = new Signed(Set.copyOf(set.rrs(false)), signature, key);
+    if (!verified.contains(signed)
+        || sent.isBefore(signature.getTimeSigned())
+        || sent.isAfter(signature.getExpire())) {
+      DNSSEC.verify(set, signature, key, sent);
+      verified.add(signed);
+    }
+  }
+
   /// A key that no node has shown yet counts as it is: the caches decide whether it had to be
   /// there.
   private Set<Integer> signers(String node, RRset set, Instant sent) {
@@ -79,7 +97,7 @@ final class Validator {
       DNSKEYRecord key = keys.get(signature.getFootprint());
       try {
         if (key != null) {
-          DNSSEC.verify(set, signature, key, sent);
+          verify(set, signature, key, sent);
         }
       } catch (DNSSEC.DNSSECException wrong) {
         found(

@@ -7,8 +7,10 @@ import dev.holdfast.chaos.fault.schedule.Faults;
 import dev.holdfast.chaos.fault.schedule.Schedule;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SegmentTest {
@@ -18,11 +20,37 @@ class SegmentTest {
         7, time, List.of(), Path.of("run.html"), false, false, false, Optional.empty());
   }
 
+  private static List<Segment> segments(RunOptions options, Function<Segment, Duration> takes) {
+    List<Segment> segments = new ArrayList<>(List.of(Segment.first(options)));
+    Duration elapsed = Duration.ZERO;
+    while (!segments.getLast().isLast()) {
+      elapsed = elapsed.plus(takes.apply(segments.getLast()));
+      segments.add(segments.getLast().next(options, elapsed));
+    }
+    return segments;
+  }
+
+  @Test
+  void aSoakRunOnABusyMachineHasFewerSegments() {
+    assertThat(
+            segments(
+                options(Duration.ofHours(2)), it -> Duration.ofMinutes(it.mayEndNodes() ? 32 : 14)))
+        .map(Segment::mayEndNodes)
+        .containsExactly(true, true, false, false, false, false, false);
+  }
+
+  @Test
+  void aSoakRunMeasuresGrowthEvenIfItsFirstSegmentUsesUpTheTime() {
+    assertThat(segments(options(Duration.ofHours(2)), _ -> Duration.ofHours(3)))
+        .map(Segment::mayEndNodes)
+        .containsExactly(true, false, false, false);
+  }
+
   @Test
   void aRunOfAnHourIsOneSegmentWithTheScheduleOfItsSeed() {
     RunOptions options = options(Duration.ofHours(1));
 
-    assertThat(Segment.of(options))
+    assertThat(segments(options, _ -> options.time()))
         .singleElement()
         .matches(it -> it.mayEndNodes() && it.beginsWithStart() && it.endsWithRestart())
         .extracting(it -> it.schedule(options, Faults.all()))
@@ -32,7 +60,7 @@ class SegmentTest {
   @Test
   void theSecondHalfOfASoakRunKeepsItsProcessesUntilTheEnd() {
     RunOptions options = options(Duration.ofHours(2));
-    List<Segment> segments = Segment.of(options);
+    List<Segment> segments = segments(options, _ -> options.segmentTime());
 
     assertThat(segments)
         .filteredOn(Segment::endsWithRestart)
