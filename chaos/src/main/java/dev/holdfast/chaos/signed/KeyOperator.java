@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.signed;
 
 import com.google.protobuf.Duration;
+import dev.holdfast.client.InvalidInputException;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.SigningClient;
@@ -66,6 +67,12 @@ final class KeyOperator {
       commands.get(random.nextInt(commands.size())).run();
       count(ACCEPTED);
     } catch (RefusedException _) {
+      count(REFUSED);
+    } catch (InvalidInputException invalid) {
+      // A zone with one key has no ZSK to roll.
+      if (!invalid.field().equals("ksk")) {
+        throw invalid;
+      }
       count(REFUSED);
     } catch (UnreachableException | OutcomeUnknownException | ThrottledException _) {
       count("commands unanswered");

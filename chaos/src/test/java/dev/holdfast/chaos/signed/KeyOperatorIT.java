@@ -10,6 +10,7 @@ import dev.holdfast.client.NotFoundException;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.v1.ParentServers;
+import dev.holdfast.v1.SignZoneRequest;
 import dev.holdfast.v1.SigningSettings;
 import java.net.InetAddress;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,7 @@ class KeyOperatorIT {
   private static final String ZONE = "signed.example.";
 
   @Test
-  void wasAlwaysRefusedAfterTwentyRefusalsUntilOneCommandIsAccepted() throws Exception {
+  void countsRefusalsAndGoesOnAfterThem() throws Exception {
     try (Cluster cluster = Cluster.start(ClusterOptions.small("key-operator").withNodes("a"));
         HoldfastClient client = cluster.client("signer");
         Parent parent = new Parent(DomainName.of(ZONE), InetAddress.getLoopbackAddress())) {
@@ -41,7 +42,16 @@ class KeyOperatorIT {
       assertThat(operator.wasAlwaysRefused()).isTrue();
 
       client.zones().create(EmptyZone.named(ZONE));
-      runUntil(operator, "commands accepted", 1);
+      // With one key, a rollover of the ZSK is invalid input instead of a refusal.
+      client
+          .signing()
+          .sign(
+              SignZoneRequest.newBuilder()
+                  .setZone(ZONE)
+                  .setSettings(settings)
+                  .setKeyCount(1)
+                  .build());
+      runUntil(operator, "commands accepted", 20);
       assertThat(operator.wasAlwaysRefused()).isFalse();
     }
   }
