@@ -62,6 +62,7 @@ class NamedConfIT {
 
       assertThatAViewMustBeChosen(original);
       assertThatTheJournalIsNoticed(original);
+      assertThatRestrictedZonesCanBeRefused(original);
       Program.of("rndc", "-s", "127.0.0.1", "-p", "" + controlPort, "-k", keyFile(), "sync")
           .output();
       await()
@@ -96,6 +97,17 @@ class NamedConfIT {
     assertThat(run("zone", "import", file, "--view", "outside", "--dry-run").succeeded().out())
         .contains("Zone eu.example. would be new, with 2 names.");
     assertThat(run("zone", "list").out()).doesNotContain("example.");
+  }
+
+  private void assertThatRestrictedZonesCanBeRefused(String file) {
+    String[] command = {"zone", "import", file, "--fail-on-warnings", "--output", "json", "--view"};
+    Cli refused = run(Cli.with(command, "inside"));
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err()).contains("BIND restricts zone eu.example. by match-clients");
+    assertThat(refused.out().lines()).hasSize(26).allMatch(it -> it.contains("\"refused\""));
+    assertThat(run("zone", "list").out()).doesNotContain("example.");
+    assertThat(run(Cli.with(command, "outside", "--dry-run")).succeeded().out())
+        .contains("\"name\":\"shared.example.\"");
   }
 
   private void assertThatTheJournalIsNoticed(String file) {

@@ -51,7 +51,8 @@ class ParentRecordsIT {
             www.corp: {type: A, value: 192.0.2.2}
             """);
     done("plan submit %s --source dns --enact".formatted(files));
-    done("records put www.open.example.@example. 60 A 192.0.2.3");
+    assertThat(done("records put www.open.example.@example. 60 A 192.0.2.3"))
+        .contains("\nwww.open.example.@example. A");
 
     assertThat(run("drain 192.0.2.0/24 --dry-run").out())
         .containsPattern("\ncorp.example.@example. +192.0.2.1 +stays: not in a pool")

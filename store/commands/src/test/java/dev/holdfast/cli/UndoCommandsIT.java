@@ -111,6 +111,34 @@ class UndoCommandsIT {
   }
 
   @Test
+  void aWriteThatKnowsOnlyRecordsWarnsOfTheEndOfAFailOver(@TempDir Path directory)
+      throws IOException {
+    startWithPool();
+    String file = directory.resolve(zone + "zone").toString();
+    done("zone", "export", zone, "--file", file);
+    backends.get(2).close();
+    awaitAnswer(www, "127.0.0.3");
+    String warning = "failover ends at " + www;
+    String[] put = {"records", "put", www, "5", "A", RIGHT};
+
+    assertThat(run("zone", "import", file, "--dry-run").succeeded().err()).contains(warning);
+    assertThat(
+            List.of(
+                run("zone", "import", file, "--fail-on-warnings"),
+                run(Cli.with(put, "--fail-on-warnings"))))
+        .allSatisfy(refused -> assertThat(refused.err()).contains(warning, "ends-failover"))
+        .allMatch(refused -> refused.exitCode() == 1);
+    assertThat(run(Cli.with(put, "--dry-run")).succeeded().err()).doesNotContain(warning);
+    run(Cli.with(put, "--fail-on-warnings", "--static", "--dry-run")).succeeded();
+    awaitAnswer(www, "127.0.0.3");
+    try (HoldfastClient client = cluster.client("ada")) {
+      assertThat(client.recordSets().put(www, 5, "A", RIGHT).getHeader().getRecordWarningsList())
+          .extracting(it -> it.getCheck())
+          .containsExactly("ends-failover");
+    }
+  }
+
+  @Test
   void aStaticPutIsAConditionUntilThePoolIsBackOrHasLeftTheFiles() throws IOException {
     startWithPool();
     assertThat(act("records", "put", www, "5", "A", "127.0.0.2", "127.0.0.3", "--static"))

@@ -269,7 +269,8 @@ class EffectsTest {
         state().zones().find(DomainName.of("example.")).orElseThrow().rollOut().orElseThrow().id();
 
     assertThat(kinds(act(put(API, 60, SECOND))))
-        .containsExactly(EFFECT_KIND_ROLL_OUT_RESTARTS, EFFECT_KIND_PLAN_WAITS);
+        .containsExactly(
+            EFFECT_KIND_NOT_RESTORED, EFFECT_KIND_ROLL_OUT_RESTARTS, EFFECT_KIND_PLAN_WAITS);
     act(freeze("db.example."));
     Effect aborted =
         act(

@@ -37,6 +37,7 @@ final class ImportJson {
           with(result, live.response(), live.deleted() ? List.of() : live.before().missing());
       case ZoneResult.Shown shown -> {
         JsonObject json = with(result, diff(shown.difference()), shown.difference().missing());
+        json.addProperty("name", shown.source().zone().apex().toString());
         shown.refusal().ifPresent(it -> json.addProperty("refused", it.getMessage()));
         shown.unchecked().ifPresent(why -> json.addProperty("unchecked", why));
         yield json;

@@ -13,6 +13,7 @@ import dev.holdfast.dns.zonefile.FileSignatures;
 import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.StatusRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Imports all zones of files and directories.
@@ -64,7 +66,18 @@ public record ZoneImports(
   /// Imports the zones of a configuration of BIND.
   ExitCode run(List<PrimaryZone> zones) throws IOException, InterruptedException {
     options.unchangedSince();
-    return many(read(zones, ZoneReading::read), new ZoneFiles(List.of(), List.of()), false);
+    Set<String> hidden =
+        zones.stream().anyMatch(it -> it.exposure().isPresent()) ? privateZones() : Set.of();
+    return many(
+        read(zones, (into, zone) -> into.read(zone, hidden.contains(zone.name().toString()))),
+        new ZoneFiles(List.of(), List.of()),
+        false);
+  }
+
+  /// Empty unless the principal may read the whole store.
+  private Set<String> privateZones() {
+    return Set.copyOf(
+        client.cluster().status(StatusRequest.getDefaultInstance()).getPrivateZonesList());
   }
 
   private interface Reader<T> {
@@ -186,6 +199,9 @@ public record ZoneImports(
       refusal.map(CommandException::getMessage).ifPresent(problems::add);
       if (refusal.isEmpty()) {
         accepted.add(found);
+      } else if (console.isJson() && !allReadable) {
+        console.out().println(ImportJson.line(new ZoneResult.Refused(found, refusal.get())));
+        console.out().flush();
       }
     }
     if (allReadable && !problems.isEmpty()) {

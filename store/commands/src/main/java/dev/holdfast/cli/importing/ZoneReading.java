@@ -44,9 +44,13 @@ final class ZoneReading {
   }
 
   /// Reads a zone of a configuration of BIND.
-  void read(PrimaryZone zone) {
+  void read(PrimaryZone zone, boolean isPrivate) {
     try {
-      add(new FoundZone(zone.file().toString(), zone.read()));
+      ZoneFile file = zone.read();
+      add(
+          new FoundZone(
+              zone.file().toString(),
+              zone.exposure().filter(_ -> !isPrivate).map(file::with).orElse(file)));
     } catch (InvalidZoneFileException | InvalidNamedConfException invalid) {
       problems.add(invalid.getMessage());
     }

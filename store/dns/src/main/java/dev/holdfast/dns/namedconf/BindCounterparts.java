@@ -2,16 +2,19 @@ package dev.holdfast.dns.namedconf;
 
 import static java.util.Map.entry;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// What takes the place of BIND's other zone types and options in Holdfast.
 final class BindCounterparts {
 
   private static final String PRIVATE_ZONES =
-      "the zones are public here until you list them in dns.private_zones";
+      "a zone is public here unless you list it in dns.private_zones";
   private static final String UPDATES =
-      "give each client a TSIG key and the role operator, with 'holdfast access token create --tsig'";
+      "give each client a TSIG key and the role writer, with 'holdfast access token create --tsig'";
   private static final String NOTIFY = "list the secondaries in dns.notify";
   private static final String SOURCE = "add 'source ADDRESS' to the entries of dns.notify";
   private static final String SIGNING =
@@ -67,6 +70,22 @@ final class BindCounterparts {
             ? option.isOneOf("any")
             : option.isOneOf("none", "no", "false", "off");
     return isDefault ? Optional.empty() : Optional.of(advice);
+  }
+
+  /// The option that keeps the public from a zone. A list such as `{ !internal; any; }` does not.
+  ///
+  /// @param statements those of the zone, then those of its view, and then the global options,
+  ///   because the first of each keyword applies
+  static Optional<Statement> restriction(Stream<Statement> statements) {
+    Set<String> seen = new HashSet<>();
+    for (Statement option : statements.toList()) {
+      if (PRIVATE_ZONES.equals(OPTIONS.get(option.keyword()))
+          && seen.add(option.keyword())
+          && (option.block().isEmpty() || !option.block().getLast().keyword().equals("any"))) {
+        return Optional.of(option);
+      }
+    }
+    return Optional.empty();
   }
 
   /// Empty if BIND has no such type.

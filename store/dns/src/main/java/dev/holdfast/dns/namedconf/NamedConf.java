@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A configuration of BIND, with all its includes.
 public final class NamedConf {
@@ -164,7 +165,14 @@ public final class NamedConf {
   /// @param view one of [#views], or empty if there are none
   /// @throws InvalidNamedConfException if the statement of a zone is invalid
   public Selection select(Optional<String> view) {
-    Selector selector = new Selector();
+    Selector selector =
+        new Selector(
+            Stream.concat(
+                    view.map(views::get).stream(),
+                    statements.stream().filter(it -> it.keyword().equals("options")))
+                .flatMap(it -> it.block().stream())
+                .filter(it -> !it.keyword().equals("zone"))
+                .toList());
     for (Statement statement : statements) {
       switch (statement.keyword()) {
         case "zone" -> selector.zone(statement);
@@ -193,6 +201,13 @@ public final class NamedConf {
 
     /// The zones of each view that an `in-view` has named.
     private final Map<String, Map<DomainName, Statement>> shared = new HashMap<>();
+
+    /// The options of the chosen view, and then the global ones.
+    private final List<Statement> inherited;
+
+    Selector(List<Statement> inherited) {
+      this.inherited = inherited;
+    }
 
     void view(Statement view, boolean isChosen) {
       if (!isChosen || !isInternet(view)) {
@@ -271,6 +286,8 @@ public final class NamedConf {
               file.get().position(),
               tree.named(file.get()),
               zone.find("journal").map(tree::named),
+              BindCounterparts.restriction(
+                  Stream.concat(zone.block().stream(), inherited.stream())),
               tree));
       zone.block().forEach(it -> option(it, name.toString()));
     }

@@ -1,12 +1,16 @@
 package dev.holdfast.dns.namedconf;
 
+import dev.holdfast.dns.review.Check;
+import dev.holdfast.dns.review.Warning;
 import dev.holdfast.dns.zonefile.BindJournal;
 import dev.holdfast.dns.zonefile.FilePosition;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
+import dev.holdfast.dns.zonefile.Problem;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,16 +23,24 @@ public final class PrimaryZone {
   private final FilePosition position;
   private final Path named;
   private final Optional<Path> journal;
+  private final Optional<Statement> restriction;
   private final BindTree tree;
 
   /// @param named the zone's file on BIND's machine
   /// @param journal on BIND's machine, if the configuration names one
+  /// @param restriction the option that keeps the public from the zone
   PrimaryZone(
-      DomainName name, FilePosition position, Path named, Optional<Path> journal, BindTree tree) {
+      DomainName name,
+      FilePosition position,
+      Path named,
+      Optional<Path> journal,
+      Optional<Statement> restriction,
+      BindTree tree) {
     this.name = name;
     this.position = position;
     this.named = named;
     this.journal = journal;
+    this.restriction = restriction;
     this.tree = tree;
   }
 
@@ -42,6 +54,22 @@ public final class PrimaryZone {
 
   public Path file() {
     return tree.located(named);
+  }
+
+  /// The warning for a store in which the zone is public; empty if it is public at BIND too.
+  public Optional<Problem> exposure() {
+    return restriction.map(option -> {
+      Warning warning =
+          Warning.of(
+              Check.RESTRICTED_ZONE,
+              name,
+              RecordType.SOA,
+              "",
+              "BIND restricts zone %s by %s, but here every client gets its records; list the zone in dns.private_zones first",
+              name,
+              option.keyword());
+      return new Problem(option.position(), warning.text(), Optional.of(warning));
+    });
   }
 
   /// @throws InvalidZoneFileException if a line of the file is bad

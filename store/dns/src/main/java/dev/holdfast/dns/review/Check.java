@@ -23,6 +23,7 @@ public enum Check {
   INNER_QUOTES,
   DROPPED_BACKSLASH,
   OUTDATED_FILE,
+  RESTRICTED_ZONE,
   LAST_MX_REMOVED,
   LAST_NS_REMOVED,
   PRIVATE_NAME_IN_PTR,
@@ -36,7 +37,8 @@ public enum Check {
   IGNORED_RECORDS,
   MISSING_DELEGATION,
   EXPIRING_SIGNATURES,
-  RESTORED_BACKENDS;
+  RESTORED_BACKENDS,
+  ENDS_FAILOVER;
 
   public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -9,8 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Finds out whether a zone file lacks dynamic updates. BIND appends them to a journal at once, and
@@ -52,10 +50,8 @@ public final class BindJournal {
             journal.toString(),
             "%s; run 'rndc sync' at BIND, and read the file again",
             problem.get());
-    List<Problem> remarks = new ArrayList<>(zone.remarks());
-    remarks.addFirst(
+    return zone.with(
         new Problem(new FilePosition(file.toString(), 1), warning.text(), Optional.of(warning)));
-    return new ZoneFile(zone.apex(), zone.soa(), zone.serial(), zone.endpoints(), remarks);
   }
 
   /// The serials are compared on a circle (RFC 1982). Unlike that of the store, a file's may be 0.

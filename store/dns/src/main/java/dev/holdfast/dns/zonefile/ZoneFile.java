@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The content of a zone file. Two instances are equal if their zones are, whatever their remarks.
 /// Weights are lost when the zone is written, because zone files cannot express them.
@@ -49,6 +50,12 @@ public record ZoneFile(
           }
         });
     return new ZoneFile(zone.name(), zone.soa(), zone.serial().value(), endpoints);
+  }
+
+  /// This file with a remark on the whole zone, which comes before those on its lines.
+  public ZoneFile with(Problem remark) {
+    return new ZoneFile(
+        apex, soa, serial, endpoints, Stream.concat(Stream.of(remark), remarks.stream()).toList());
   }
 
   /// How many record sets the file holds, the SOA not counted.

@@ -163,6 +163,40 @@ class NamedConfTest {
     assertThat(files(write("etc/named.conf", zone("a", "" + used)))).containsExactly("var/db.a");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                     | ''                              | ''                    | ''
+          allow-query { 10/8; }; | ''                              | ''                    | allow-query
+          allow-query { 10/8; }; | allow-query { any; };           | ''                    | ''
+          allow-query { 10/8; }; | ''                              | allow-query { any; }; | ''
+          allow-query { any; };  | ''                              | allow-query { lan; }; | allow-query
+          ''                     | match-clients { 10/8; };        | allow-query { any; }; | match-clients
+          ''                     | match-clients { !10/8; any; };  | ''                    | ''
+          ''                     | match-clients { 10/8; !any; };  | ''                    | match-clients
+          """)
+  void theNearestOptionDecidesWhetherAZoneIsRestricted(
+      String global, String ofView, String ofZone, String expected) throws IOException {
+    Path file =
+        write(
+            "named.conf",
+            "view v { %s zone a { type primary; file \"a\"; %s }; }; options { %s };"
+                .formatted(ofView, ofZone, global));
+
+    Optional<String> exposure =
+        NamedConf.read(file, Optional.empty())
+            .select(Optional.of("v"))
+            .zones()
+            .getFirst()
+            .exposure()
+            .map(it -> it.reason());
+
+    assertThat(exposure.map(it -> it.replaceAll(".* by ([a-z-]+),.*", "$1")).orElse(""))
+        .isEqualTo(expected);
+  }
+
   @Test
   void onlyOptionsWithACounterpartAndAnEffectAreListed() throws IOException {
     Path file =

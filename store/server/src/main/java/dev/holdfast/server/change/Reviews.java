@@ -21,6 +21,7 @@ import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.v1.EnactPlanRequest;
+import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Zone;
@@ -56,7 +57,7 @@ public record Reviews(
     if (request instanceof EnactPlanRequest enact
         ? enact.getHeader().getWithEffect()
         : !(Traits.of(act.command(), act.before()).work() instanceof Work.Enacting)) {
-      review(request, act, revision, warnings);
+      review(request, act, revision, header -> !header.getWithEffect(), warnings);
     }
     return warnings;
   }
@@ -65,11 +66,17 @@ public record Reviews(
   public Warnings ofTrial(Message request, AppliedCommand act) {
     Warnings warnings = new Warnings();
     addOfSettings(act.command(), act.after(), warnings);
-    review(request, act, act.after().revision(), warnings);
+    review(request, act, act.after().revision(), RequestHeader::getFailOnWarnings, warnings);
     return warnings;
   }
 
-  private void review(Message request, AppliedCommand act, long revision, Warnings warnings) {
+  /// @param warnsOfFailover is false where the effect already tells of the end of a failover
+  private void review(
+      Message request,
+      AppliedCommand act,
+      long revision,
+      Predicate<RequestHeader> warnsOfFailover,
+      Warnings warnings) {
     TypedValueChecks.check(request, act.outcome(), warnings);
     warnings.add(
         Check.RESTORED_BACKENDS,
@@ -82,7 +89,27 @@ public record Reviews(
         before = withZone(before, zone.name(), zone.soa());
       }
       review(before, written, written::get, act.readable(), warnings);
+      if (Traits.of(act.command(), act.before()).work() instanceof Work.Direct
+          && warnsOfFailover.test(Changes.header(request))) {
+        addEndedFailovers(act, written, warnings);
+      }
     }
+  }
+
+  private static void addEndedFailovers(
+      AppliedCommand act, SortedTable<DomainName, Wanted> written, Warnings warnings) {
+    EndedFailovers.of(
+            act.before().zones(),
+            written.keySet(),
+            written::get,
+            (owner, type) ->
+                act.readable().test(owner)
+                    && act.puts().stream()
+                        .noneMatch(it ->
+                            it.isStatic()
+                                && it.owner().equals(owner)
+                                && it.recordSet().type().equals(type)))
+        .forEach(warnings::add);
   }
 
   private static SortedTable<DomainName, Wanted> written(AppliedCommand act, long revision) {
@@ -157,12 +184,11 @@ public record Reviews(
     Warnings warnings = new Warnings();
     TypedValueChecks.check(soa, warnings);
     SortedTable<DomainName, RecordSets> written = namedIn(command.zone(), endpoints, before);
-    review(
-        before,
-        written,
-        owner -> before.at(owner).wanted().overwrittenBy(written.get(owner)),
-        isReadable,
-        warnings);
+    Function<DomainName, Wanted> contents =
+        owner -> before.at(owner).wanted().overwrittenBy(written.get(owner));
+    review(before, written, contents, isReadable, warnings);
+    EndedFailovers.of(before, written.keySet(), contents, (owner, _) -> isReadable.test(owner))
+        .forEach(warnings::add);
     return warnings;
   }
 

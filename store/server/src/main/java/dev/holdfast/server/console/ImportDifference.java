@@ -83,7 +83,6 @@ final class ImportDifference {
     json.put("added", added);
     json.put("replaced", changed.size() - added);
     json.put("unchanged", names.size() - changed.size());
-    json.put("losePolicy", changed.stream().filter(Name::hasPolicy).count());
     json.put(
         "changes",
         changed.stream()

@@ -55,7 +55,7 @@ public record AppliedCommand(
   }
 
   /// The record sets that the command has put.
-  List<Command.Put> puts() {
+  public List<Command.Put> puts() {
     return branch().puts();
   }
 

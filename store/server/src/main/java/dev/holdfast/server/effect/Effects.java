@@ -29,7 +29,7 @@ public final class Effects {
         act.writtenUntil(later.state()).stream()
             .filter(it ->
                 differ(it.before().wanted(), it.after().live().wanted())
-                    && isReadable.test(it.before().owner()))
+                    && isReadable.test(name(act, it)))
             .toList();
     long count = changed.size() + later.onlyCounted().stream().filter(isReadable).count();
 
@@ -49,9 +49,18 @@ public final class Effects {
         Effect.newBuilder().setChangedCount(count).addAllNotes(notes.messages());
     listed.forEach(it ->
         effect.addNames(
-            ValueChanges.of(
-                it.before().owner(), it.before().wanted(), it.after().live().wanted())));
+            ValueChanges.of(name(act, it), it.before().wanted(), it.after().live().wanted())));
     return new Result(effect.build(), listed);
+  }
+
+  /// A record of the outer zone at or below a zone cut is named `NAME@ZONE`.
+  private static DomainName name(AppliedCommand act, EndpointUpdate update) {
+    DomainName owner = update.before().owner();
+    return update
+        .before()
+        .zone()
+        .map(it -> act.after().zones().nameIn(it.name(), owner))
+        .orElse(owner);
   }
 
   private static boolean differ(Wanted before, Wanted after) {

@@ -10,6 +10,8 @@ import dev.holdfast.protocol.delta.ZoneChange;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
@@ -160,6 +162,9 @@ final class HoldNotes {
               notes.add(Note.NOT_IN_ABORT, owner);
             }
           });
+    } else if (Traits.of(act.command(), before).work() instanceof Work.Direct) {
+      new ZoneChange.RollOutChanged(edit.before(), edit.after())
+          .forEachCopy((owner, _, _) -> notes.add(Note.LEFT_BY_ABORT, owner));
     }
     if (act.outcome() instanceof Outcome.RollOutMoved moved && was != is) {
       if (is.isAborted()) {

@@ -27,6 +27,10 @@ enum Note {
       EffectKind.EFFECT_KIND_COMPARISON_FAILS,
       Level.WARNING,
       "A comparison is false, so this is the effect of the branch 'otherwise'."),
+  LEFT_BY_ABORT(
+      EffectKind.EFFECT_KIND_NOT_RESTORED,
+      Level.WARNING,
+      "An abort of the rollout no longer restores the record sets that this change writes at %s, even if they keep values of the rollout."),
   ABORT_REFUSED(EffectKind.EFFECT_KIND_NOT_RESTORED, Level.WARNING, FreezeText.REFUSES_ABORT),
   CHANGED_AGAIN(
       EffectKind.EFFECT_KIND_NOT_RESTORED,

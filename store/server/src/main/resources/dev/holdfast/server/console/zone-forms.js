@@ -98,7 +98,7 @@ const errorList = ({ errors, errorCount }) =>
     cut(errorCount > errors.length, `The first ${errors.length} are shown.`),
   );
 
-function importPreview({ request, warnings: all, difference: { isAny, changesSoa, liveSoa, added, replaced, unchanged, losePolicy, changes } }) {
+function importPreview({ request, warnings: all, difference: { isAny, changesSoa, liveSoa, added, replaced, unchanged, changes } }) {
   const warnings = all.filter(({ check }) => !check);
   return [
     p(
@@ -109,7 +109,6 @@ function importPreview({ request, warnings: all, difference: { isAny, changesSoa
           ? `The zone exists. The file adds ${counted(added, 'name')}, replaces the records of ${replaced}, and repeats ${unchanged}. Names that are not in the file stay.`
           : `This creates the zone with ${counted(added, 'name')}.`,
     ),
-    losePolicy > 0 && p({ class: 'problem' }, `Failover ends at ${counted(losePolicy, 'name')}, because the file replaces the pools or the ALIAS there.`),
     warnings.length > 0 && div({ class: 'lines' }, lineTable('Remarks on the file', 'remark', warnings)),
     changesSoa &&
       div(
