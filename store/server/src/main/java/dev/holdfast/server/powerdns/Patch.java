@@ -272,7 +272,7 @@ record Patch(Store store, DomainName apex, List<Rrset> rrsets) {
     return entry
         .field()
         .invalid(
-            "%s %s has %s, which this API cannot express. Leave the name out of the PATCH, or change it in its plan file or with 'holdfast records put'"
+            "%s %s has %s, which this API cannot express. Leave the name out of the PATCH, or change it in its plan file"
                 .formatted(entry.name(), TypeText.print(type), policy));
   }
 }
