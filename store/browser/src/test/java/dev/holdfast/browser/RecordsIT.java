@@ -1026,7 +1026,7 @@ class RecordsIT {
     press(page, "Import");
     field("Text of the zone file").fill(file);
     press(page, "Preview");
-    assertThat(dialog()).containsText("failover ends at " + pool);
+    assertThat(dialog()).containsText("Failover ends at " + pool);
     dialog().getByText("Back", new Locator.GetByTextOptions().setExact(true)).click();
     assertThat(field("Text of the zone file")).hasValue(file);
     field("Text of the zone file").fill(file + "policy-pool 5 A 192.0.2.2");
