@@ -128,7 +128,8 @@ class KeyValuePageIT {
 
   /// Some steps are watches, so each one runs until it has printed what the page shows.
   private void runInShell(Transcript step) throws IOException {
-    String java = JavaCommand.tool("java") + " -XX:TieredStopAtLevel=1 ";
+    // Without exec, the watch of the Java example would outlive its shell.
+    String java = "exec " + JavaCommand.tool("java") + " -XX:TieredStopAtLevel=1 ";
     String script =
         block("sh")
             + step.command()
