@@ -35,8 +35,8 @@ final class Soak {
   private static final int WATCH_REVISIONS = 500;
 
   /// The audit log must hold the entries of a whole segment until they are checked, and should be
-  /// full after a few segments.
-  private static final long AUDIT_LOG_BYTES_PER_SECOND = 16 << 10;
+  /// full after a few segments. On two cores, a segment of ten minutes writes up to 3 MB.
+  private static final long AUDIT_LOG_BYTES_PER_SECOND = 10 << 10;
 
   private static final long MIN_AUDIT_LOG_BYTES = 1 << 20;
 
