@@ -148,7 +148,7 @@ final class UndoJudge {
   }
 
   /// Whether the plan is deleted, and newer files have replaced its value. Neither an enactor nor a
-  /// planner can bring the value then, so whoever states it again makes a change of their own.
+  /// planner can publish the value then, so a later plan with that value is an independent change.
   private boolean isReplacedAndDeleted(Undone value) {
     return chronicle.isDeleted(value.plan)
         && chronicle.plans().tailMap(value.plan.generation() + 1).values().stream()

@@ -199,7 +199,8 @@ public record ZoneImports(
       refusal.map(CommandException::getMessage).ifPresent(problems::add);
       if (refusal.isEmpty()) {
         accepted.add(found);
-      } else if (console.isJson() && !allReadable) {
+      } else if (console.isJson() && options.warnings().isAsked()) {
+        // Scripts written for --strict expect no object for a refused file.
         console.out().println(ImportJson.line(new ZoneResult.Refused(found, refusal.get())));
         console.out().flush();
       }

@@ -37,7 +37,7 @@ final class EndedFailovers {
                         owner,
                         type,
                         "",
-                        "failover ends at %s, because static %s records replace its pools or its ALIAS; leave that record set out, or change it in the plan file",
+                        "failover ends at %s, because static %s records replace its pools or its ALIAS; leave the name out, or change it in the plan file",
                         owner,
                         type)));
   }

@@ -83,6 +83,8 @@ final class ImportDifference {
     json.put("added", added);
     json.put("replaced", changed.size() - added);
     json.put("unchanged", names.size() - changed.size());
+    // The console of release 0.5.0 reads this key, and may still be open during an upgrade.
+    json.put("losePolicy", changed.stream().filter(Name::hasPolicy).count());
     json.put(
         "changes",
         changed.stream()
