@@ -187,13 +187,16 @@ final class BranchJudge {
   }
 
   /// After a force push, the new commits pass in a zone that never had the dropped one. That commit
-  /// remains the newest until people go back from it.
+  /// remains the newest until people go back from it on `main`, or until no zone has it after a
+  /// change of the production branch.
   private void remember(Snapshot files, boolean leavesHead) {
     if (!newest.equals(Optional.of(files))) {
       isNewestUndisputed = isNew(files);
     }
     boolean replacesNewest =
-        !isNewestBinding || leavesHead || isOutdated(files) || files.contains(newest.orElseThrow());
+        newest.map(files::contains).orElse(true)
+            || (isMainProduction() && (leavesHead || isOutdated(files)))
+            || (!isNewestBinding && !heads.containsValue(newest.orElseThrow()));
     if (files.isCleanOn(Repository.MAIN) && replacesNewest) {
       newest.ifPresent(it -> it.history().forEach(abandoned::add));
       files.history().forEach(abandoned::remove);

@@ -112,6 +112,31 @@ public class RareBranchesTest {
     assertThat(live(API)).isEqualTo(address(3));
   }
 
+  /// The order of seed 111003815. The planner does not know that it had the dropped commit, so
+  /// nobody has gone back from it, and a visit to another branch does not change that.
+  @Test
+  void aDroppedHeadThatNoPlannerHasLeftWaitsForAnOperator() {
+    operator.createZones();
+    first = agents.addCloneOfMain(red, false);
+    agents.rest();
+    commit(2);
+    first.pull();
+    first.caller().takeWithLoss(3, first::work);
+    red.forceBack(1);
+    deliver(first);
+    first.checkOut(red.halfWritten(red.commitAside(red.tip(), "idea"), Layout.SHOP), "idea");
+    agents.rest();
+    commit(3);
+    deliver(first);
+    commit(4);
+    deliver(first);
+    assertThat(live(API)).isEqualTo(address(2));
+
+    operator.accept(red.tip());
+    agents.rest();
+    assertThat(live(API)).isEqualTo(address(4));
+  }
+
   @Test
   public void anOutdatedCommitIsBehindInAZoneWithoutAHead() {
     begin();
