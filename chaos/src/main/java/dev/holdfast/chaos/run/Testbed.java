@@ -92,10 +92,12 @@ final class Testbed implements AutoCloseable {
             ? Soak.configure(usual, run)
             : usual.withSetting("limits: {watch_revisions: 100000}");
     LogArchive archive = LogArchive.in(directory.resolve("logs"));
+    NodeHosts hosts = clocks.<NodeHosts>map(it -> it).orElse(nodeHosts);
+    // The clients take all the CPU time that they get, and would slow down a node that catches up.
     Cluster cluster =
         Cluster.start(
             run.accessControl() ? options.withTls() : options,
-            clocks.<NodeHosts>map(it -> it).orElse(nodeHosts));
+            run.segment().isPresent() ? hosts.withCpuPriority() : hosts);
     return new Testbed(cluster, network, clocks, directory, archive);
   }
 
