@@ -36,7 +36,7 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
         .ifPresent(signatures ->
             remarks.add(
                 signatures.position(),
-                "the zone %s is signed: only an import of the zone with new signatures can change it",
+                "the zone %s is signed: unless the nodes sign it, only an import of the zone with new signatures can change it",
                 apex));
   }
 

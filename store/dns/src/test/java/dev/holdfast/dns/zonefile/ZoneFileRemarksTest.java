@@ -67,7 +67,7 @@ class ZoneFileRemarksTest {
           s 60 CNAME www.example.com                         | 3 | CNAME of s.example.com. leads to www.example.com.example.com., which ends in the zone's name twice; is a final dot missing?
           @ 60 MX 10 www.example.com                         | 3 | MX of example.com. leads to www.example.com.example.com., which
           www.example.com 60 A 192.0.2.1                     | 3 | www.example.com.example.com. ends in the zone's name twice; is a final dot missing?
-          @ 60 RRSIG SOA 13 2 60 20300101000000 20200101000000 1 @ AAAA | 3 | the zone example.com. is signed: only an import of the zone with new signatures can change it
+          @ 60 RRSIG SOA 13 2 60 20300101000000 20200101000000 1 @ AAAA | 3 | the zone example.com. is signed: unless the nodes sign it, only an import of the zone with new signatures can change it
           """)
   void remarksOnLikelyMistakes(String lines, int line, String remark) {
     ZoneFile zone = ZoneFiles.read(HEAD + lines.replace('~', '\n') + "\n");

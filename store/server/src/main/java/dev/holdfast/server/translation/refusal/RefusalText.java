@@ -739,7 +739,9 @@ public final class RefusalText {
               text(
                       "%d {name|names} of zone %s would change in one step; stage %d of its rollouts allows %d",
                       it.endpoints(), name, it.stage(), it.room())
-                  .then("Enact the plan name by name, or grant %s an override".formatted(name));
+                  .then(
+                      "Split the change, enact the plan name by name, or grant %s an override"
+                          .formatted(name));
           case Violation.RollOutAborted it ->
               text("zone %s holds its plans, because rollout %d was aborted", name, it.rollout())
                   .then(
