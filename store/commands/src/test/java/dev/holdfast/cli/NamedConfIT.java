@@ -41,7 +41,11 @@ class NamedConfIT {
       "$TTL 1h\n@ SOA ns1.example.net. noc.example.net. 2026120100 2h 1h 2w 60\n  NS ns1.example.net.\n";
 
   @AutoClose
-  private final TestCluster cluster = TestCluster.start(TestNodeFile.single().withTransfers());
+  private final TestCluster cluster =
+      TestCluster.start(
+          TestNodeFile.single()
+              .withTransfers()
+              .with("dns.private_zones", "corp.example.=10.0.0.0/8"));
 
   private final int port = FreePorts.next();
   private final int controlPort = FreePorts.next();
@@ -62,7 +66,6 @@ class NamedConfIT {
 
       assertThatAViewMustBeChosen(original);
       assertThatTheJournalIsNoticed(original);
-      assertThatRestrictedZonesCanBeRefused(original);
       Program.of("rndc", "-s", "127.0.0.1", "-p", "" + controlPort, "-k", keyFile(), "sync")
           .output();
       await()
@@ -72,7 +75,7 @@ class NamedConfIT {
       Program.of("cp", "-r", "server", "copy").in(directory).output();
       write("var/cache/bind/parts/hosts", "www A 203.0.113.9 ; only in the original\n");
       String copy = directory.resolve("copy/etc/bind/named.conf").toString();
-      Cli imported = run("zone", "import", copy, "--view", "inside").succeeded();
+      Cli imported = importInside(copy).succeeded();
 
       assertThat(imported.err())
           .contains(
@@ -86,7 +89,7 @@ class NamedConfIT {
       assertThat(imported.out().lines())
           .hasSize(26)
           .allSatisfy(line -> assertThatTransfersAreEqual(line.split(" ")[1]));
-      assertThat(run("zone", "import", copy, "--view", "inside").err()).contains("26 unchanged");
+      assertThat(importInside(copy).err()).contains("26 unchanged");
     }
   }
 
@@ -99,25 +102,47 @@ class NamedConfIT {
     assertThat(run("zone", "list").out()).doesNotContain("example.");
   }
 
-  private void assertThatRestrictedZonesCanBeRefused(String file) {
-    String[] command = {"zone", "import", file, "--fail-on-warnings", "--output", "json", "--view"};
-    Cli refused = run(Cli.with(command, "inside"));
-    assertThat(refused.exitCode()).isOne();
-    assertThat(refused.err()).contains("BIND restricts zone eu.example. by match-clients");
-    assertThat(refused.out().lines()).hasSize(26).allMatch(it -> it.contains("\"refused\""));
-    assertThat(run("zone", "list").out()).doesNotContain("example.");
-    assertThat(run(Cli.with(command, "outside", "--dry-run")).succeeded().out())
-        .contains("\"name\":\"shared.example.\"");
-  }
-
   private void assertThatTheJournalIsNoticed(String file) {
     String warning = "has serial 2026120101; run 'rndc sync'";
     String zoneFile = path("var/lib/bind/db.dyn").toString();
     String[] alone = {"zone", "import", zoneFile, "--origin", "dyn.example.", "--dry-run"};
-    assertThat(run("zone", "import", file, "--view", "inside", "--dry-run").succeeded().err())
-        .containsOnlyOnce(warning);
+    assertThat(importInside(file, "--dry-run").succeeded().err()).containsOnlyOnce(warning);
+    assertThat(
+            importInside(file, "--dry-run", "--fail-on-warnings", "--output", "json").out().lines())
+        .anyMatch(it -> it.contains("dyn.example.") && it.contains("\"refused\""))
+        .anyMatch(it -> it.contains("\"name\":\"shared.example.\""));
     assertThat(run(Cli.with(alone, "--strict")).succeeded().err()).contains(warning);
     assertThat(run(Cli.with(alone, "--fail-on-warnings")).exitCode()).isOne();
+  }
+
+  private Cli importInside(String file, String... options) {
+    String[] command = {"zone", "import", file, "--view", "inside", "--publish-restricted"};
+    return run(Cli.with(command, options));
+  }
+
+  @Test
+  void aZoneThatBindRestrictsIsImportedOnlyIfItIsPrivateOrMeantToBePublic() throws IOException {
+    write("db.any", HEAD);
+    String file =
+        write(
+            "named.conf",
+            """
+            options { allow-query { 10/8; }; };
+            zone "corp.example" { type primary; file "db.any"; };
+            zone "lab.example" { type primary; file "db.any"; };
+            zone "open.example" { type primary; file "db.any"; allow-query { any; }; };
+            """);
+
+    Cli partly = run("zone", "import", file);
+    assertThat(partly.exitCode()).isOne();
+    assertThat(partly.err())
+        .contains("named.conf:1: BIND restricts zone lab.example. by allow-query", "2 new");
+    assertThat(run("zone", "list").out())
+        .contains("corp.example.", "open.example.")
+        .doesNotContain("lab.example.");
+
+    run("zone", "import", file, "--publish-restricted").succeeded();
+    assertThat(run("zone", "list").out()).contains("lab.example.");
   }
 
   @Test

@@ -78,7 +78,7 @@ public final class ImportZone extends ClusterCommand {
         throw CommandException.usage(
             "--origin and --request-id apply to one zone file, and not to a named.conf.");
       }
-      return imports.run(bind.zones(paths.getFirst(), console));
+      return imports.run(bind.zones(paths.getFirst(), console), bind.publishesRestricted());
     }
     bind.refuseIfGiven();
     return primary.isPresent()

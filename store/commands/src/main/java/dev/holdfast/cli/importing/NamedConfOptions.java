@@ -32,10 +32,22 @@ final class NamedConfOptions {
               + " Default: the command finds out whether the files are in place or a copy.")
   private Optional<Path> root = Optional.empty();
 
+  @Option(
+      names = "--publish-restricted",
+      description =
+          "With a named.conf: import a zone that BIND restricts by allow-query or by a view, although"
+              + " every client gets its records here. Default: refuse such a zone unless it is in"
+              + " dns.private_zones.")
+  private boolean publishesRestricted;
+
+  boolean publishesRestricted() {
+    return publishesRestricted;
+  }
+
   void refuseIfGiven() {
-    if (view.isPresent() || root.isPresent()) {
+    if (view.isPresent() || root.isPresent() || publishesRestricted) {
       throw CommandException.usage(
-          "--view and --bind-root apply to a named.conf. Name one, or remove the option.");
+          "--view, --bind-root and --publish-restricted apply to a named.conf. Name one, or remove the option.");
     }
   }
 

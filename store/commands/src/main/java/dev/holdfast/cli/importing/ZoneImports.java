@@ -64,12 +64,16 @@ public record ZoneImports(
   }
 
   /// Imports the zones of a configuration of BIND.
-  ExitCode run(List<PrimaryZone> zones) throws IOException, InterruptedException {
+  ExitCode run(List<PrimaryZone> zones, boolean publishesRestricted)
+      throws IOException, InterruptedException {
     options.unchangedSince();
     Set<String> hidden =
-        zones.stream().anyMatch(it -> it.exposure().isPresent()) ? privateZones() : Set.of();
+        zones.stream().anyMatch(it -> it.restriction().isPresent()) ? privateZones() : Set.of();
     return many(
-        read(zones, (into, zone) -> into.read(zone, hidden.contains(zone.name().toString()))),
+        read(
+            zones,
+            (into, zone) ->
+                into.read(zone, publishesRestricted || hidden.contains(zone.name().toString()))),
         new ZoneFiles(List.of(), List.of()),
         false);
   }

@@ -44,13 +44,17 @@ final class ZoneReading {
   }
 
   /// Reads a zone of a configuration of BIND.
-  void read(PrimaryZone zone, boolean isPrivate) {
+  ///
+  /// @param mayBeRestricted whether the zone is private here, or is meant to become public
+  void read(PrimaryZone zone, boolean mayBeRestricted) {
+    if (zone.restriction().isPresent() && !mayBeRestricted) {
+      problems.add(
+          zone.restriction().get()
+              + ", but here every client would get its records; list the zone in dns.private_zones first, or add --publish-restricted");
+      return;
+    }
     try {
-      ZoneFile file = zone.read();
-      add(
-          new FoundZone(
-              zone.file().toString(),
-              zone.exposure().filter(_ -> !isPrivate).map(file::with).orElse(file)));
+      add(new FoundZone(zone.file().toString(), zone.read()));
     } catch (InvalidZoneFileException | InvalidNamedConfException invalid) {
       problems.add(invalid.getMessage());
     }

@@ -1,7 +1,5 @@
 package dev.holdfast.dns.namedconf;
 
-import dev.holdfast.dns.review.Check;
-import dev.holdfast.dns.review.Warning;
 import dev.holdfast.dns.zonefile.BindJournal;
 import dev.holdfast.dns.zonefile.FilePosition;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
@@ -10,7 +8,6 @@ import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
-import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,20 +53,12 @@ public final class PrimaryZone {
     return tree.located(named);
   }
 
-  /// The warning for a store in which the zone is public; empty if it is public at BIND too.
-  public Optional<Problem> exposure() {
-    return restriction.map(option -> {
-      Warning warning =
-          Warning.of(
-              Check.RESTRICTED_ZONE,
-              name,
-              RecordType.SOA,
-              "",
-              "BIND restricts zone %s by %s, but here every client gets its records; list the zone in dns.private_zones first",
-              name,
-              option.keyword());
-      return new Problem(option.position(), warning.text(), Optional.of(warning));
-    });
+  /// The option that keeps the public from the zone, with its place; empty if BIND answers every
+  /// client.
+  public Optional<Problem> restriction() {
+    return restriction.map(option ->
+        new Problem(
+            option.position(), "BIND restricts zone %s by %s".formatted(name, option.keyword())));
   }
 
   /// @throws InvalidZoneFileException if a line of the file is bad

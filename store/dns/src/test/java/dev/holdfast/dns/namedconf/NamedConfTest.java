@@ -185,15 +185,15 @@ class NamedConfTest {
             "view v { %s zone a { type primary; file \"a\"; %s }; }; options { %s };"
                 .formatted(ofView, ofZone, global));
 
-    Optional<String> exposure =
+    Optional<String> restriction =
         NamedConf.read(file, Optional.empty())
             .select(Optional.of("v"))
             .zones()
             .getFirst()
-            .exposure()
+            .restriction()
             .map(it -> it.reason());
 
-    assertThat(exposure.map(it -> it.replaceAll(".* by ([a-z-]+),.*", "$1")).orElse(""))
+    assertThat(restriction.map(it -> it.replace("BIND restricts zone a. by ", "")).orElse(""))
         .isEqualTo(expected);
   }
 
