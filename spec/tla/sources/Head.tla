@@ -120,14 +120,15 @@ DoubtIf(condition) ==
 IsRepair(w) == ~RepairsNeedHead /\ w.commit < head.commit /\ ~head.isPlanned
 
 Accepts(w) ==
-    /\ head.exists
+    /\ ForgettingMoves => head.exists
     /\ CompareAndSet => "move" \notin w.missed
     /\ OpeningCounts => "early move" \notin w.missed
     /\ OnlyNewerPlans => w.commit >= head.commit \/ IsRepair(w)
     /\ FirstSourceDecides => \A n \in DOMAIN w.edits : theirs[n] # "first"
 
+(* A planner lists only differences, and a lost head would get no more.    *)
 HeadAfter(w) ==
-    LET names   == Named(repo[w.commit])
+    LET names   == IF head.exists THEN Named(repo[w.commit]) ELSE DOMAIN w.edits
         left    == IF PlanMarks THEN head.names \ names ELSE {}
         marks   == (head.marks \cup left) \ (IF ReturnUnmarks THEN names ELSE {})
         planned == /\ PartlyPlannedHolds => w.isWhole
@@ -357,8 +358,8 @@ OtherEdit(n) ==
                       IF LateOtherEditDoubts /\ Adds(work[p]) THEN Missing(work[p], "doubt")
                       ELSE work[p]]
 
-(* An operator stops the planners, and makes the store forget their        *)
-(* source.                                                                 *)
+(* An operator makes the store forget the source, or only its zone. No     *)
+(* planner starts afterwards, but a stalled one may still wake up.         *)
 ForgetSource ==
     /\ Disturb({"forget"})
     /\ head' = IF ForgettingMarksNothing

@@ -18,7 +18,8 @@ ASSUME Without \subseteq
       "dropped pointer goes",
       "other source keeps", "first source decides", "files keep name",
       "other edit doubts", "late other edit doubts",
-      "forgetting marks nothing", "way back exists", "way back needs all",
+      "forgetting marks nothing", "forgetting moves",
+      "way back exists", "way back needs all",
       "way back needs head", "restart forgets head", "rejected stays",
       "former digests count", "unknown is contested", "outvoted stays",
       "accepted once", "branch passes", "last reaches all zones",
@@ -128,6 +129,9 @@ FilesKeepName == "files keep name" \notin Without
 
 \* The names of a forgotten source do not count as having left the files.
 ForgettingMarksNothing == "forgetting marks nothing" \notin Without
+
+\* The loss of a head refuses all that planners have computed against it.
+ForgettingMoves == "forgetting moves" \notin Without
 
 \* A version passes if all reporting planners have left the head for it.
 WayBackExists == "way back exists" \notin Without

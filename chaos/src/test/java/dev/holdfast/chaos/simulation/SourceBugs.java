@@ -79,6 +79,10 @@ final class SourceBugs {
                 ".map(SourceZone::source)",
                 ".map(SourceZone::source).filter(String::isEmpty)")),
         ScriptedBugs.of(
+            "anOfferFromBeforeARestoreDoesNotBeginTheHeadThatTheRestoreHasTakenAway",
+            "fully applied",
+            edit(ORDER, "source.headsLostAt() > offer.base()", "false")),
+        ScriptedBugs.of(
             "aComparisonFromBeforeAnAbandonmentConfirmsNothing",
             "fully applied",
             edit(MOVES, "before.doubtedAt() > offer.base()", "false")),

@@ -33,6 +33,7 @@ class ModuleComparisonTest {
     "Head_mail,           PlanAtOnce Retire",
     "Head_teams,          PlanAtOnce Delete",
     "Head_shared,         PlanAtOnce OfferVersions",
+    "Head_forgotten,      SealPlan OfferVersions",
     "Head_returns,        PlanAtOnce OfferVersions",
     "Head_reverts,        PlanAtOnce Retire",
     "Head_wildcard_mail,  PlanAtOnce Retire",

@@ -221,8 +221,15 @@ final class SourceMutations {
             "Head_teams",
             "a forgotten head kept",
             "ForgetSource",
+            edit("protocol/sources/SourceTransitions.java", "sources = sources.without(one);", "")),
+        Mutation.in(
+            "Head_forgotten",
+            "an offer against a lost head accepted",
+            "(OfferVersions|SealPlan)",
             edit(
-                "protocol/sources/SourceTransitions.java", "sources = sources.without(one);", "")));
+                "protocol/sources/VersionOrder.java",
+                "source.headsLostAt() > offer.base()",
+                "false")));
   }
 
   private static List<Mutation> ofOrder() {

@@ -293,7 +293,11 @@ public enum Feature {
   NEW_ZONE_IMPORTS(10),
 
   /// A transaction can test whether a name has records or a routing policy.
-  IN_USE_COMPARISONS(10);
+  IN_USE_COMPARISONS(10),
+
+  /// The loss of a head, by `source forget` or a restore, refuses the offers that were computed
+  /// before it.
+  LOST_HEADS(10);
 
   private final int format;
 

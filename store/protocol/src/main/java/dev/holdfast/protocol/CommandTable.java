@@ -78,7 +78,7 @@ final class CommandTable {
       case Command.JoinSource join -> SourceTransitions.joinSource(state, join, change);
       case Command.OfferVersions offer -> HeadMoves.offerVersions(state, offer, change);
       case Command.AcceptVersions accept -> SourceTransitions.acceptVersions(state, accept, change);
-      case Command.ForgetSource forget -> SourceTransitions.forgetSource(state, forget);
+      case Command.ForgetSource forget -> SourceTransitions.forgetSource(state, forget, change);
       case Command.SetSourceBranch set -> SourceBranches.setSourceBranch(state, set);
       case Command.Retire retire -> RetirementTransitions.retire(state, retire, change);
       case Command.SetRetirement set -> RetirementTransitions.setRetirement(state, set, change);

@@ -12,11 +12,13 @@ import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
+import dev.holdfast.protocol.sources.SourceTransitions;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.Counters;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Sources;
 import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -84,9 +86,7 @@ public final class Restoration {
         audit(),
         Planners.NONE,
         saved.drains(),
-        saved
-            .sources()
-            .revised(it -> it.with(it.head().moved(by.revision(), 0), by).markedDirty(by)),
+        sources(),
         saved.verdicts(),
         saved.rejections());
   }
@@ -123,6 +123,18 @@ public final class Restoration {
         saved.lastOverride() + leap,
         Optional.empty(),
         saved.counters().keepsParentRecordsHidden());
+  }
+
+  /// Every head counts as moved, and the heads from after the save are lost.
+  private Sources sources() {
+    Sources sources =
+        saved
+            .sources()
+            .revised(it -> it.with(it.head().moved(by.revision(), 0), by).markedDirty(by));
+    for (String source : saved.sources().byName().keySet()) {
+      sources = SourceTransitions.afterLossOfHeads(saved, sources, source, by);
+    }
+    return sources;
   }
 
   private Zones zones() {

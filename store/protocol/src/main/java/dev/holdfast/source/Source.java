@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 ///   the production branch again continues from its last commit
 /// @param rejectedUntil the latest commit time of a head that people have gone back from. A shallow
 ///   clone lists no ancestors, so `rejected` may lack the commits before that head
+/// @param headsLostAt the last revision at which a zone may have lost its head. In a zone without a
+///   head, it takes the place of [Head#movedAt]
 public record Source(
     String name,
     String founder,
@@ -35,7 +37,8 @@ public record Source(
     List<String> rejected,
     @Since(Feature.BRANCHES) Optional<Branch> branch,
     @Since(Feature.BRANCHES) List<Branch> formerBranches,
-    @Since(Feature.BRANCHES) Optional<Instant> rejectedUntil) {
+    @Since(Feature.BRANCHES) Optional<Instant> rejectedUntil,
+    @Since(Feature.LOST_HEADS) long headsLostAt) {
 
   /// The length of the lists of commits and names.
   public static final int REMEMBERED = 1_000;
@@ -58,7 +61,8 @@ public record Source(
         List.of(),
         Optional.empty(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   public static boolean isName(String text) {
@@ -117,7 +121,8 @@ public record Source(
         rejected.stream().filter(key -> !kept.contains(key)).toList(),
         branch,
         formerBranches,
-        rejectedUntil);
+        rejectedUntil,
+        headsLostAt);
   }
 
   public Source rejecting(List<String> keys) {
@@ -130,7 +135,8 @@ public record Source(
         joined(keys, rejected),
         branch,
         formerBranches,
-        rejectedUntil);
+        rejectedUntil,
+        headsLostAt);
   }
 
   /// People go back from `head` at the time `now`. A wrong clock may have dated that commit in the
@@ -146,7 +152,8 @@ public record Source(
         rejected,
         branch,
         formerBranches,
-        rejectedUntil.filter(made::isBefore).or(() -> Optional.of(made)));
+        rejectedUntil.filter(made::isBefore).or(() -> Optional.of(made)),
+        headsLostAt);
   }
 
   /// Orders two commits whose ancestry a shallow clone cannot show. Unless `commit` is a head, it
@@ -167,7 +174,8 @@ public record Source(
         rejected,
         branch,
         formerBranches,
-        rejectedUntil);
+        rejectedUntil,
+        headsLostAt);
   }
 
   public Source retiring(List<DomainName> names) {
@@ -180,7 +188,22 @@ public record Source(
         rejected,
         branch,
         formerBranches,
-        rejectedUntil);
+        rejectedUntil,
+        headsLostAt);
+  }
+
+  public Source losingHeadsAt(long revision) {
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        lineages,
+        rejected,
+        branch,
+        formerBranches,
+        rejectedUntil,
+        revision);
   }
 
   public Source with(Branch changed) {
@@ -193,7 +216,8 @@ public record Source(
         rejected,
         Optional.of(changed),
         formerBranches,
-        rejectedUntil);
+        rejectedUntil,
+        headsLostAt);
   }
 
   /// Makes another branch the production branch.
@@ -218,7 +242,8 @@ public record Source(
         rejected,
         Optional.of(resumed),
         former,
-        rejectedUntil);
+        rejectedUntil,
+        headsLostAt);
   }
 
   private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -350,6 +350,26 @@ public class RareDeliveriesTest {
     assertThat(live("n1")).isEqualTo(address(1));
   }
 
+  /// The order of seed 120000514. The offer has no names, because the planner has read a head.
+  @Test
+  public void anOfferFromBeforeARestoreDoesNotBeginTheHeadThatTheRestoreHasTakenAway() {
+    operator.createZones();
+    red = repository(RED, GIT, "red");
+    Machine machine = agents.addMachine(red, false);
+    machine.caller().takeUntil(2, false, machine::work);
+    judges.backUp();
+    machine.caller().resume();
+    agents.rest();
+    red.commit(_ -> {});
+    machine.pull();
+    machine.caller().takeUntil(1, false, machine::work);
+    judges.restore();
+    machine.caller().resume();
+
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(1));
+  }
+
   static IntStream firstCalls() {
     return IntStream.rangeClosed(1, 12);
   }

@@ -119,8 +119,15 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
       case "OpenPlan" -> open(before, arguments.getFirst(), before.repo().size());
       case "Compare" -> compare(before, arguments.getFirst(), (Integer) arguments.get(1), Set.of());
       case "SealPlan", "OfferVersions" -> send(before, arguments.getFirst());
+      case "ForgetSource" -> before.with(forget(before));
       default -> before.with(afterOthers(before.store(), action, arguments));
     };
+  }
+
+  /// Without its source, a stalled planner would be refused before its offer is judged.
+  private static Sender forget(World before) {
+    Optional<DomainName> zone = Optional.of(Numbers.APEX).filter(_ -> !before.work().isEmpty());
+    return before.store().with(new Command.ForgetSource(SourceCommands.SOURCE, zone));
   }
 
   private static World open(World before, Object planner, int commit) {
@@ -204,8 +211,6 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
                     SourceCommands.offer(store.state(), OTHER_SOURCE, 1, move)));
       }
       case "OtherEdit" -> otherEdit(store, (String) arguments.getFirst());
-      case "ForgetSource" ->
-          store.with(new Command.ForgetSource(SourceCommands.SOURCE, Optional.empty()));
       default -> throw new IllegalArgumentException("the store has no action " + action);
     };
   }

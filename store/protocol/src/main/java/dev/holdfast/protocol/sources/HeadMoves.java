@@ -59,9 +59,9 @@ import java.util.stream.Stream;
 ///
 /// ## Rules
 ///
-/// 1. An offer carries the revision at which its planner read the head. If the head has moved since
-///    then, the offer fails, because the planner has computed its differences against an older
-///    state.
+/// 1. An offer carries the revision at which its planner read the head. If the head has moved or
+///    was lost since then, the offer fails, because the planner has computed its differences
+///    against an older state.
 /// 2. The version must be the head, be newer, or have been chosen by people. [VersionOrder]
 ///    decides.
 /// 3. A plan moves the heads of all its zones, or is refused. An offer without a plan is judged

@@ -74,6 +74,8 @@ public final class SourceTransitions {
                   membership.source(),
                   caller,
                   withinRole(command.files(), PlannerScope.ofCaller(state, caller))));
+      // A job may have read the heads of an earlier source with this name.
+      sources = afterLossOfHeads(state, sources, membership.source(), change);
     }
     if (!command.planner().isEmpty()
         && !sources.membershipOf(command.planner()).equals(Optional.of(membership))) {
@@ -84,6 +86,15 @@ public final class SourceTransitions {
     }
     return Transition.of(
         state.with(sources), new Outcome.SourceJoined(membership.source(), membership.isCertain()));
+  }
+
+  /// An offer lists only differences from the head that its planner has read. As a first head it
+  /// would lack the other names, and count as fully applied whatever their records are.
+  public static Sources afterLossOfHeads(
+      State state, Sources sources, String source, Change change) {
+    return state.has(Feature.LOST_HEADS)
+        ? sources.with(sources.byName().get(source).losingHeadsAt(change.revision()))
+        : sources;
   }
 
   /// A caller must not draw the planners of other teams into its source.
@@ -217,7 +228,7 @@ public final class SourceTransitions {
         : Optional.empty();
   }
 
-  public static Transition forgetSource(State state, Command.ForgetSource command) {
+  public static Transition forgetSource(State state, Command.ForgetSource command, Change change) {
     Sources sources = state.sources();
     List<SourceZone> gone =
         sources
@@ -231,6 +242,7 @@ public final class SourceTransitions {
     for (SourceZone one : gone) {
       sources = sources.without(one);
     }
+    sources = afterLossOfHeads(state, sources, command.source(), change);
     if (command.zone().isEmpty()) {
       SortedMap<String, Sources.Member> members = new TreeMap<>(sources.members());
       members.values().removeIf(it -> it.membership().source().equals(command.source()));

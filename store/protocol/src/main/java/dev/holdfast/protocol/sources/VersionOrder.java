@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /// 1. A principal that may not plan all names of the head is `FORBIDDEN`.
 /// 2. In a zone without files, an outdated version is `BEHIND` and a rejected one `DIVERGED`,
 ///    unless an operator has accepted it.
-/// 3. An offer that was computed before the last move of the head gets `HEAD_MOVED`.
+/// 3. An offer that was computed before the last move or the loss of the head gets `HEAD_MOVED`.
 /// 4. The head's own version is `AT_HEAD`.
 /// 5. A later clean commit of the production branch is `NEWER`.
 /// 6. Another version can be later than the head. For commits, the store's own record of ancestors
@@ -137,8 +137,15 @@ public final class VersionOrder {
 
   /// A base in the future was read from another cluster.
   private boolean hasHeadMoved() {
-    return !head.isPlaceholder()
-        && (head.movedAt() > offer.base() || offer.base() > state.revision());
+    return head.isPlaceholder()
+        ? mayHaveReadLostHead()
+        : head.movedAt() > offer.base() || offer.base() > state.revision();
+  }
+
+  /// A client with the base 0 has read no head.
+  private boolean mayHaveReadLostHead() {
+    Source source = state.sources().byName().get(offer.source());
+    return source != null && offer.base() > 0 && source.headsLostAt() > offer.base();
   }
 
   private boolean hasNoFiles() {
