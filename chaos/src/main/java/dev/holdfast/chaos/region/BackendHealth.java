@@ -128,9 +128,8 @@ final class BackendHealth implements AutoCloseable {
     return client.backends().list(ListBackendsRequest.getDefaultInstance());
   }
 
-  /// The address in a check such as `HTTP 127.64.0.1 port 8080, backend/`.
   private static String address(Backend backend) {
-    return backend.getCheck().split(" ")[1];
+    return RegionBackends.addressIn(backend.getCheck());
   }
 
   private static Instant at(BackendChange change) {

@@ -103,6 +103,15 @@ final class RegionBackends implements AutoCloseable {
     }
   }
 
+  boolean hasFailed(String address) {
+    return failed.contains(address);
+  }
+
+  /// The address in a check such as `HTTP 127.64.0.1 port 8080, backend/`.
+  static String addressIn(String check) {
+    return check.split(" ")[1];
+  }
+
   private void listen(String address, boolean isSlow) throws IOException {
     ServerSocket server = new ServerSocket();
     servers.add(server);

@@ -8,6 +8,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.lab.FreePorts;
+import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.Plan;
 import java.io.IOException;
@@ -54,6 +55,7 @@ public final class RegionLoad implements AutoCloseable {
   private final AnswerChecks checks = new AnswerChecks();
   private final List<PoolOrder> pools;
   private final BackendHealth health;
+  private final FalseFailures falseFailures;
   private final List<Part> parts;
   private final DnsClients dns;
 
@@ -73,6 +75,7 @@ public final class RegionLoad implements AutoCloseable {
     files.writeAll(options.steadyInterval());
     this.pools = IntStream.range(0, names.pools()).mapToObj(PoolOrder::new).toList();
     this.health = new BackendHealth(client, pools);
+    this.falseFailures = new FalseFailures(backends::hasFailed);
     this.parts =
         List.of(
             new BackendFailures(backends, health, pools, options.failures()),
@@ -162,8 +165,16 @@ public final class RegionLoad implements AutoCloseable {
       }
       Thread.sleep(pause);
     }
+    falseFailures.clear();
     health.watch();
     cluster.nodes().forEach(this::addNode);
+  }
+
+  /// Takes the results that a planner of this process is about to send.
+  public void reported(String planner, List<BackendReport> results) {
+    results.forEach(it ->
+        falseFailures.reported(
+            planner, RegionBackends.addressIn(it.getCheck()), !it.getProblem().isEmpty()));
   }
 
   RegionBackends backends() {
@@ -217,6 +228,9 @@ public final class RegionLoad implements AutoCloseable {
     Set<String> mistaken = new HashSet<>(checks.unexpected());
     mistaken.retainAll(pools.stream().map(pool -> pool.name().question().name()).toList());
     mistaken.addAll(health.mistaken());
+    pools.stream()
+        .filter(pool -> falseFailures.isAnyOf(pool.addresses(PoolStates.all())))
+        .forEach(pool -> mistaken.add(pool.name().question().name()));
     AnswerChecks.Result answers = checks.result(mistaken);
     List<String> problems = new ArrayList<>(answers.faults());
     problems.addAll(times.problems());

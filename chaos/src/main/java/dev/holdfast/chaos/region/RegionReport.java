@@ -54,6 +54,7 @@ public record RegionReport(
     counts.put("answers", answers.answers());
     counts.put("empty", answers.empty());
     counts.put("backward", answers.backward());
+    counts.put("pools with false failures", (long) mistaken);
     return counts;
   }
 

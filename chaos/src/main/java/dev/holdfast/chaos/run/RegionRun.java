@@ -10,6 +10,13 @@ import dev.holdfast.chaos.region.RegionReport;
 import dev.holdfast.chaos.report.Check;
 import dev.holdfast.chaos.run.client.RecordedClients;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.UpdateBackendsRequest;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +76,8 @@ final class RegionRun implements AutoCloseable {
         new HealthChecks(
             HealthChecks.INTERVAL,
             hasShortTimeout ? RegionLoad.SHORT_TIMEOUT : HealthChecks.TIMEOUT);
-    HoldfastClient client = client(name);
+    HoldfastClient client = callers.through(name, new Reports());
+    clients.add(client);
     planners.add(
         Thread.ofVirtual()
             .name(name)
@@ -114,5 +122,22 @@ final class RegionRun implements AutoCloseable {
     planners.forEach(Thread::interrupt);
     load.close();
     clients.forEach(HoldfastClient::close);
+  }
+
+  /// Shows the load what a planner reports about backends.
+  private final class Reports implements ClientInterceptor {
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+      return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+        @Override
+        public void sendMessage(Q message) {
+          if (message instanceof UpdateBackendsRequest update) {
+            load.reported(update.getPlanner(), update.getBackendsList());
+          }
+          super.sendMessage(message);
+        }
+      };
+    }
   }
 }
