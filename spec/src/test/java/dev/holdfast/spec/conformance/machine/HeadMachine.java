@@ -204,11 +204,9 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
         Offer.Move move =
             new Offer.Move(
                 HeadProgress.Extent.PLANNED, List.of(owner(arguments.getFirst())), List.of());
-        yield store
-            .with(SourceCommands.join("", OTHER_SOURCE))
-            .with(
-                new Command.OfferVersions(
-                    SourceCommands.offer(store.state(), OTHER_SOURCE, 1, move)));
+        Sender joined = store.with(SourceCommands.join("", OTHER_SOURCE));
+        yield joined.with(
+            new Command.OfferVersions(SourceCommands.offer(joined.state(), OTHER_SOURCE, 1, move)));
       }
       case "OtherEdit" -> otherEdit(store, (String) arguments.getFirst());
       default -> throw new IllegalArgumentException("the store has no action " + action);
