@@ -45,6 +45,10 @@ final class OrderJudge {
       allowFrom(files, zone);
     } else if (position > before) {
       world.count(Situation.HEAD_ADVANCED);
+      // A planner of the earlier release may have written later files since the operator's command.
+      if (version.isIn(ledger.accepted())) {
+        allowFrom(files, zone);
+      }
     }
     if (position != before) {
       ledger

@@ -306,6 +306,26 @@ public class RareDeliveriesTest {
     assertThat(live("n1")).isEqualTo(address(2));
   }
 
+  /// The order of seed 121004230.
+  @Test
+  void anAcceptedVersionAlsoReplacesWhatAnEarlierPlannerWritesBeforeItArrives() {
+    begin(GIT, 1);
+    Machine upgraded = agents.machines.getFirst();
+    agents.addMachine(red, true);
+    commit("n2", 2);
+    Snapshot accepted = red.tip();
+    operator.accept(accepted);
+    commit("n1", 2);
+    deliver(1);
+    agents.enact();
+    assertThat(live("n1")).isEqualTo(address(2));
+
+    upgraded.checkOut(accepted.number);
+    upgraded.step();
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(1));
+  }
+
   @Test
   public void aTeamKeepsItsOwnSourceAfterAnotherHasListedItsNames() {
     beginWithTwoEarlierTeams();
