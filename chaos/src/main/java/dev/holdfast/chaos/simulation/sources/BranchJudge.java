@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 /// 3. At rest, no running planner has a new commit of the production branch that is not the head. A
 ///    job with such a commit is not refused.
 ///
-/// The production branch is `main`, until all reporting planners are on one other branch and no
-/// silent planner was last seen on `main`. People return to `main` in the same way.
+/// The production branch is `main`, until a planner starts or switches, all reporting planners are
+/// then on one other branch, and no silent planner was last seen on `main`. People return to `main`
+/// in the same way.
 ///
 /// ## Example
 ///
@@ -77,13 +78,14 @@ final class BranchJudge {
   }
 
   void reported(String planner, String own, Repository repository) {
-    reportedBranches.put(planner, own);
+    boolean isNewNaming = !own.equals(reportedBranches.put(planner, own));
     Set<String> branches =
         readings.reporting(repository.team).stream()
             .map(reportedBranches::get)
             .collect(Collectors.toSet());
     boolean areAllStrict = strictCallers.containsAll(readings.reporting(repository.team));
-    if (branches.size() == 1
+    if (isNewNaming
+        && branches.size() == 1
         && !own.isEmpty()
         && !own.equals(production)
         && (areAllStrict || !reportedBranches.containsValue(production))) {

@@ -137,6 +137,27 @@ public class RareBranchesTest {
     assertThat(live(API)).isEqualTo(address(4));
   }
 
+  /// The order of seed 121005731. No planner starts or switches after the old one is silent.
+  @Test
+  void aPlannerThatStartsBesideItsPredecessorDoesNotChangeTheBranchLater() {
+    operator.createZones();
+    first = agents.addCloneOfMain(red, false);
+    agents.rest();
+    Snapshot idea = red.commitAside(red.tip(), "idea");
+    first.checkOut(idea, "idea");
+    agents.rest();
+    first.checkOut(idea, "");
+    agents.rest();
+    first.restart(true);
+    first.pull();
+    restFor(Duration.ofMinutes(2));
+    commit(2);
+    deliver(first);
+
+    assertThat(store.state().sources().byName().get("red").branch().orElseThrow().name())
+        .isEqualTo("idea");
+  }
+
   @Test
   public void anOutdatedCommitIsBehindInAZoneWithoutAHead() {
     begin();
