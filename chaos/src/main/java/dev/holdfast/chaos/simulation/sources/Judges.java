@@ -181,7 +181,7 @@ final class Judges {
 
   private void judgeFiles(
       String caller, Snapshot files, State before, Command command, Outcome outcome) {
-    names.called(caller, files, command);
+    names.called(before, caller, files, command);
     if (outcome instanceof Outcome.SourceJoined joined) {
       sources.put(files.repository, joined.source());
     } else if (outcome instanceof Outcome.PlannerReported
@@ -219,7 +219,8 @@ final class Judges {
         order.sealed(
             caller,
             files,
-            (Plan.Sealed) store.state().plans().find(seal.generation()).orElseThrow());
+            (Plan.Sealed) store.state().plans().find(seal.generation()).orElseThrow(),
+            NameJudge.hasReport(before, caller));
       } else {
         world.count(Situation.SEAL_REFUSED);
       }

@@ -45,7 +45,8 @@ record Ledger(
   }
 
   /// @param position the earliest that the files can have
-  record Origin(Snapshot files, int position, boolean isOfEarlierRelease) {}
+  /// @param hasReport whether the store had a report of the planner when it sealed the plan
+  record Origin(Snapshot files, int position, boolean isOfEarlierRelease, boolean hasReport) {}
 
   Ledger() {
     this(

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.engine.Counter;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
@@ -12,8 +13,10 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOutPolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +33,12 @@ final class NameJudge {
 
   /// The files of each planner of the earlier release at its last report.
   private final SortedMap<String, Snapshot> ofEarlierPlanners = new TreeMap<>();
+
+  private final Map<String, Team> teams = new HashMap<>();
+
+  /// The orphans that a team's earlier planners have listed while no other team had a report. The
+  /// store takes them for that team's names, so their delay runs with that team's head.
+  private final Map<Team, Set<DomainName>> listedAlone = new HashMap<>();
 
   NameJudge(World world, Ledger ledger) {
     this.world = world;
@@ -109,10 +118,11 @@ final class NameJudge {
     }
   }
 
-  /// Whether a stage keeps the plan of the command from going on at this name. A stage must take a
-  /// new subtree whole.
+  /// Whether a stage keeps the plan of the command from going on at this name. From format 10 on, a
+  /// stage must take a new subtree whole.
   private boolean waitsForStage(State after, Command command, DomainName owner) {
-    return after.plans().find(command.enactedPlan()).orElse(null) instanceof Plan.Sealed plan
+    return after.has(Feature.WHOLE_SUBTREES)
+        && after.plans().find(command.enactedPlan()).orElse(null) instanceof Plan.Sealed plan
         && plan.contents().covers(owner)
         && PlanPreview.ofEachName(after, plan, List.of(owner), world.now())
             .at(owner)
@@ -137,8 +147,7 @@ final class NameJudge {
           "a name is retired before its version has been live for the delay", owner, live);
     }
     ofEarlierPlanners.forEach((planner, files) -> {
-      if (files.entries.containsKey(owner)
-          && after.planners().byKey().containsKey(new Reporter(planner, planner).key())) {
+      if (files.entries.containsKey(owner) && hasReport(after, planner)) {
         throw Property.RETIREMENT.broken(
             "a name is retired that a planner of the earlier release has", owner, planner);
       }
@@ -157,12 +166,23 @@ final class NameJudge {
   }
 
   /// Only planners of the earlier release report orphans, and only later ones join a source.
-  void called(String planner, Snapshot files, Command command) {
-    if (command instanceof Command.ReportOrphans) {
+  void called(State before, String planner, Snapshot files, Command command) {
+    teams.put(planner, files.team());
+    if (command instanceof Command.ReportOrphans orphans) {
       ofEarlierPlanners.put(planner, files);
+      if (teams.keySet().stream()
+          .noneMatch(it -> !teams.get(it).equals(files.team()) && hasReport(before, it))) {
+        listedAlone
+            .computeIfAbsent(files.team(), _ -> new HashSet<>())
+            .addAll(orphans.report().names());
+      }
     } else if (command instanceof Command.JoinSource) {
       ofEarlierPlanners.remove(planner);
     }
+  }
+
+  static boolean hasReport(State state, String planner) {
+    return state.planners().byKey().containsKey(new Reporter(planner, planner).key());
   }
 
   /// The names of a head that differ from its files, although no person has written them.
@@ -195,6 +215,7 @@ final class NameJudge {
     for (Ledger.Part part : ledger.heads().keySet()) {
       if (part.zone().equals(Layout.SHOP) && outstanding(state, part, _ -> {}).isEmpty()) {
         ofLiveHeads.addAll(part.repository().team.layout().names);
+        ofLiveHeads.addAll(listedAlone.getOrDefault(part.repository().team, Set.of()));
       }
     }
     ofLiveHeads.removeIf(ledger::isInAHead);

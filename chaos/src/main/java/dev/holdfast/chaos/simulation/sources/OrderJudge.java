@@ -75,7 +75,10 @@ final class OrderJudge {
         it ->
             it.files().team().equals(files.team())
                 ? new Ledger.Origin(
-                    it.files(), Math.min(position, it.position()), it.isOfEarlierRelease())
+                    it.files(),
+                    Math.min(position, it.position()),
+                    it.isOfEarlierRelease(),
+                    it.hasReport())
                 : it;
     ledger.written().replaceAll((owner, it) -> owner.isWithin(zone) ? lowered.apply(it) : it);
     plans.replaceAll((plan, it) -> plan.zone.equals(zone) ? lowered.apply(it) : it);
@@ -120,7 +123,7 @@ final class OrderJudge {
     };
   }
 
-  void sealed(String caller, Snapshot files, Plan.Sealed plan) {
+  void sealed(String caller, Snapshot files, Plan.Sealed plan, boolean hasReport) {
     boolean isOfEarlierRelease = plan.origin().sourceFiles().isEmpty();
     for (DomainName zone :
         plan.contents().endpoints().keySet().stream().map(Layout::zoneOf).distinct().toList()) {
@@ -133,7 +136,7 @@ final class OrderJudge {
               : ledger.heads().get(new Ledger.Part(files.repository, zone));
       plans.put(
           new PlanInZone(plan.generation(), zone),
-          new Ledger.Origin(files, position, isOfEarlierRelease));
+          new Ledger.Origin(files, position, isOfEarlierRelease, hasReport));
     }
   }
 
@@ -152,7 +155,7 @@ final class OrderJudge {
     if (!world.exempts(Situation.BACK_IN_UPGRADE, plan.isOfEarlierRelease())
         && !world.exempts(
             Situation.BACK_AFTER_EARLIER_PLANNER,
-            last.isOfEarlierRelease() && !plan.files().team().usesGit())) {
+            last.isOfEarlierRelease() && !(plan.files().team().usesGit() && last.hasReport()))) {
       throw Property.NO_WAY_BACK.broken(
           "a name gets the records of older files", owner, last, plan);
     }

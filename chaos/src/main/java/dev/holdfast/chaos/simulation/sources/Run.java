@@ -123,7 +123,8 @@ final class Run implements Scenario.Play<Situation> {
       }
     }
     deliverAll();
-    // A job gets the shared name only after the job of the other team has given it up.
+    // A job gets the shared name only after the other team has given it up.
+    agents.rest();
     deliverAll();
     agents.rest();
     for (int gates = 0; operator.moveRollOut(GateAnswer.Verdict.PASSED); gates++) {

@@ -52,7 +52,7 @@ public enum Situation implements Counted {
       "Such a planner sends no version."),
   BACK_AFTER_EARLIER_PLANNER(
       "names that went back after a planner of the earlier release wrote them",
-      "The files have no commit whose time would show that they are older."),
+      "The files have no commit whose time would show that they are older, or the store had no report of that planner."),
   OTHER_BRANCH_ASKED_FOR(
       "side branches and edits that went live",
       "A job without --branch or all reporting planners have asked for those files."),
