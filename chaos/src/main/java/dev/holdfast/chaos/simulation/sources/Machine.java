@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.Planner;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.single.Agents;
@@ -143,6 +144,16 @@ final class Machine {
 
   boolean isOfEarlierRelease() {
     return isOfEarlierRelease;
+  }
+
+  /// Whether the store is not sure to which source the planner belongs.
+  boolean isUncertain() {
+    return store
+        .state()
+        .sources()
+        .membershipOf(new Reporter(caller.name, caller.name).key())
+        .filter(it -> !it.isCertain())
+        .isPresent();
   }
 
   String branch() {

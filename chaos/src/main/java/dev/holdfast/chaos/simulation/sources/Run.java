@@ -135,10 +135,21 @@ final class Run implements Scenario.Play<Situation> {
       agents.rest();
     }
     repositories.forEach(it -> judge.judgeArrival(it.tip()));
+    restartUncertainPlanners();
     world.pass(Operator.RETIREMENT_DELAY);
     agents.round();
     judge.judgeRetirements(isUpgrade);
     world.count(Situation.ARRIVED);
+  }
+
+  /// A planner that has shared only a few names with its source at its start reports trouble, and
+  /// holds all retirements. Its files are the head by now, so it finds its source when it restarts.
+  private void restartUncertainPlanners() {
+    List<Machine> uncertain = agents.machines.stream().filter(Machine::isUncertain).toList();
+    if (!uncertain.isEmpty()) {
+      uncertain.forEach(it -> it.restart(false));
+      agents.rest();
+    }
   }
 
   private void clearTheWay() {
