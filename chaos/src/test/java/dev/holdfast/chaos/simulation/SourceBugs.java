@@ -83,6 +83,13 @@ final class SourceBugs {
             "fully applied",
             edit(ORDER, "source.headsLostAt() > offer.base()", "false")),
         ScriptedBugs.of(
+            "aNameThatOnlyALatePlannerCouldRepairIsListed",
+            "newest or listed",
+            edit(
+                PLANNER + "Proposer.java",
+                "return isUnlisted",
+                "return isUnlisted && owner == null")),
+        ScriptedBugs.of(
             "aComparisonFromBeforeAnAbandonmentConfirmsNothing",
             "fully applied",
             edit(MOVES, "before.doubtedAt() > offer.base()", "false")),

@@ -306,6 +306,30 @@ public class RareDeliveriesTest {
     assertThat(live("n1")).isEqualTo(address(2));
   }
 
+  /// The order of seed 123003294.
+  @Test
+  public void aNameThatOnlyALatePlannerCouldRepairIsListed() {
+    begin(GIT, 1);
+    Machine machine = agents.machines.getFirst();
+    red.commit(_ -> {});
+    deliver(0);
+    machine.checkOut(0);
+    machine.restart(false);
+    operator.send(
+        new Command.PutRecordSets(
+            List.of(new Command.Put(RED.name("n1"), address(2).asList().getFirst())),
+            List.of(),
+            List.of()));
+    agents.rest();
+    operator.send(new Command.GiveBack(List.of(RED.name("n1"))));
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(2));
+
+    deliver(0);
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(1));
+  }
+
   /// The order of seed 121004230.
   @Test
   void anAcceptedVersionAlsoReplacesWhatAnEarlierPlannerWritesBeforeItArrives() {

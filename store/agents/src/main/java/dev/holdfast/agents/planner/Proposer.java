@@ -12,6 +12,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.VersionComparison;
 import dev.holdfast.wanted.Intent;
@@ -150,9 +151,29 @@ final class Proposer {
       }
     }
     for (DomainName owner : onlyReported) {
-      decisions.put(owner, new ReconcileResult(new Action.Defer(), decisions.get(owner).drift()));
+      decisions.put(owner, deferred(owner, decisions.get(owner)));
     }
     return decisions;
+  }
+
+  /// A planner that is behind may repair nothing. Unless the head is only partly planned, which
+  /// lists the whole zone, no other entry of the drift may show that the name needs a repair.
+  private ReconcileResult deferred(DomainName owner, ReconcileResult decision) {
+    ReconcileResult deferred = new ReconcileResult(new Action.Defer(), decision.drift());
+    boolean isUnlisted =
+        decision.proposes()
+            && decision.drift().isEmpty()
+            && known
+                .heads()
+                .zoneOf(owner)
+                .flatMap(FollowedZone::head)
+                .filter(it -> it.extent() == HeadProgress.Extent.PLANNED)
+                .isPresent();
+    return isUnlisted
+        ? deferred.because(
+            Drift.Cause.NOT_PROPOSED,
+            "The planner may not repair this name, because its files are older than the store's. Update its clone")
+        : deferred;
   }
 
   /// Holds a proposal back while the zone of the name's file is missing.
