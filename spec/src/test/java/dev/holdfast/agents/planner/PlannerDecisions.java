@@ -17,6 +17,7 @@ import dev.holdfast.source.Offer;
 import dev.holdfast.source.VersionComparison;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,9 @@ public final class PlannerDecisions {
     }
   }
 
+  /// See [Reconciler.Entered].
+  public record Entered(long after, long at) {}
+
   private final State state;
   private final FollowedHeads heads;
   private final Reconciler reconciler;
@@ -48,7 +52,7 @@ public final class PlannerDecisions {
       String source,
       DirectoryContents directory,
       FilesVersion version,
-      Map<DomainName, Long> entered) {
+      Map<DomainName, Entered> entered) {
     FilesInForce files =
         new FilesInForce(
             directory, directory.contents(), version, FilesDigest.of(directory.contents()));
@@ -62,8 +66,10 @@ public final class PlannerDecisions {
             new WorkQueue());
     heads.takeFiles(files);
     heads.follow();
+    Map<DomainName, Reconciler.Entered> known = new HashMap<>();
+    entered.forEach((owner, it) -> known.put(owner, new Reconciler.Entered(it.after(), it.at())));
     this.reconciler =
-        new Reconciler(files, new Reconciler.Known("", Set.of(), entered, Set.of(), heads));
+        new Reconciler(files, new Reconciler.Known("", Set.of(), known, Set.of(), heads));
   }
 
   public Decision at(DomainName owner) {

@@ -4,6 +4,7 @@ import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.FilesDigest;
 import dev.holdfast.agents.planner.PlannerDecisions;
+import dev.holdfast.agents.planner.PlannerDecisions.Entered;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
@@ -48,7 +49,7 @@ final class ReconcileMachine implements Counterpart<ReconcileMachine.World> {
       int number,
       DirectoryContents directory,
       FilesVersion version,
-      Map<DomainName, Long> entered) {}
+      Map<DomainName, Entered> entered) {}
 
   /// @param files the address of each name, as the author of the files has them
   /// @param open the generation of the plan that the planner is writing, or 0
@@ -138,23 +139,29 @@ final class ReconcileMachine implements Counterpart<ReconcileMachine.World> {
     return new World(world.store(), files, world.read(), world.open(), world.proposals());
   }
 
-  private static Map<DomainName, Long> entered(World world) {
-    Map<DomainName, Long> entered = new HashMap<>(world.read().entered());
+  private static Map<DomainName, Entered> entered(World world) {
+    Map<DomainName, Entered> entered = new HashMap<>(world.read().entered());
     world.files().keySet().stream()
         .filter(owner -> !world.read().entries().containsKey(owner))
-        .forEach(owner -> entered.put(owner, world.read().version().since()));
+        .forEach(owner ->
+            entered.put(
+                owner,
+                new Entered(world.read().version().since(), world.store().state().revision())));
     return entered;
   }
 
   private static World takeIn(
-      World world, Map<DomainName, Integer> entries, Map<DomainName, Long> entered) {
+      World world, Map<DomainName, Integer> entries, Map<DomainName, Entered> entered) {
     int number = world.read().number() + (entries.equals(world.read().entries()) ? 0 : 1);
     Read read = read(entries, number, world.store().state().revision(), entered);
     return new World(world.store(), world.files(), read, 0, List.of());
   }
 
   private static Read read(
-      Map<DomainName, Integer> entries, int number, long revision, Map<DomainName, Long> entered) {
+      Map<DomainName, Integer> entries,
+      int number,
+      long revision,
+      Map<DomainName, Entered> entered) {
     SortedMap<DomainName, RecordSets> wishes = new TreeMap<>();
     entries.forEach(
         (owner, value) -> wishes.put(owner, RecordSets.of(set("A", value), set("TXT", 1))));

@@ -348,7 +348,11 @@ public final class Planner {
                 names.add(owner);
               } else if (was.isEmpty()
                   && before.zoneOf(owner).filter(DirectoryContents.Zone::isRead).isPresent()) {
-                known.entered().put(owner, before.version().since());
+                known
+                    .entered()
+                    .put(
+                        owner,
+                        new Reconciler.Entered(before.version().since(), after.version().since()));
               }
             });
     return names;

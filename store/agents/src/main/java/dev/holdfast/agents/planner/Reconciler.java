@@ -35,17 +35,26 @@ record Reconciler(FilesInForce files, Known known, BiPredicate<EndpointStatus, W
     this(files, known, (_, _) -> false);
   }
 
+  /// When a name was added to the files. Its entry ends only a manual change from before that.
+  ///
+  /// @param after the revision at which the planner took in its last files without the name
+  /// @param at the same for its first files with the name
+  record Entered(long after, long at) {
+    boolean endsManualChangeOf(EndpointStatus name) {
+      return name.provenance().files().since() < after && name.revision() <= at;
+    }
+  }
+
   /// What the planner remembers. Losing it in a restart loses no change of the files.
   ///
   /// @param planner its name
   /// @param earlierDigests of files that it has had, whose plans it may withdraw
-  /// @param entered names that were added to the files while it ran and are not planned yet, each
-  ///   with the revision at which it took in its last files without the name
+  /// @param entered names that were added to the files while it ran and are not planned yet
   /// @param irrevocable plans that the store does not let it abandon
   record Known(
       String planner,
       Set<Long> earlierDigests,
-      Map<DomainName, Long> entered,
+      Map<DomainName, Entered> entered,
       Set<Long> irrevocable,
       FollowedHeads heads) {}
 
@@ -126,9 +135,9 @@ record Reconciler(FilesInForce files, Known known, BiPredicate<EndpointStatus, W
     RecordSets planned =
         name.provenance() instanceof Provenance.ByHand edit ? edit.planned() : name.live();
     boolean hasEnteredSince =
-        name.provenance().files().since()
-                < known.entered().getOrDefault(name.owner(), Long.MIN_VALUE)
-            && name.revision() <= files.version().since();
+        Optional.ofNullable(known.entered().get(name.owner()))
+            .filter(it -> it.endsManualChangeOf(name))
+            .isPresent();
     // Record sets that the nodes own must not look like an edit of the files, which would end the
     // manual change.
     RecordSets contents = stated.contents();
