@@ -90,6 +90,10 @@ final class SourceBugs {
                 "return isUnlisted",
                 "return isUnlisted && owner == null")),
         ScriptedBugs.of(
+            "aLatePlannerKeepsAManualChangeFromAfterTheReturnOfItsName",
+            "AssertionFailedError",
+            edit(PLANNER + "Reconciler.java", " && name.revision() <= at", "")),
+        ScriptedBugs.of(
             "aComparisonFromBeforeAnAbandonmentConfirmsNothing",
             "fully applied",
             edit(MOVES, "before.doubtedAt() > offer.base()", "false")),

@@ -56,9 +56,7 @@ final class RestJudge {
     Optional<Snapshot> head = judges.ledger().head(new Ledger.Part(files.repository, zone));
     boolean isHead = head.filter(it -> it.looksLike(files, zone)).isPresent();
     if (!isHead
-        && !world.exempts(
-            Situation.NEWER_FILES_WAIT,
-            head.filter(it -> !isPlainlyNewer(files, it, zone)).isPresent())
+        && !world.exempts(Situation.NEWER_FILES_WAIT, mayWait(files, zone))
         && !world.exempts(Situation.OUTDATED_IN_OTHER_ZONE, isOutdated(files))) {
       throw Property.NEWEST_OR_LISTED.broken(
           "the store does not take newer files", zone, files, head);
@@ -85,21 +83,31 @@ final class RestJudge {
             .anyMatch(head -> !head.equals(files) && head.contains(files));
   }
 
-  /// Whether the files descend from the head, and nobody has gone back from them.
-  boolean isPlainlyNewer(Snapshot files, Snapshot head, DomainName zone) {
-    return files.checkout.isOrdered()
-        && files.contains(head)
-        && judges.ledger().known().stream()
-            .noneMatch(it ->
-                it.files().team().equals(files.team())
-                    && it.files().number >= files.number
-                    && (it.zone().equals(zone)
-                        || !it.files()
-                            .equals(
-                                judges
-                                    .ledger()
-                                    .head(new Ledger.Part(files.repository, it.zone()))
-                                    .orElseThrow())));
+  /// Whether the files may wait for an operator. They must pass if they descend from the head, or
+  /// if the zone has none, unless people have gone back from them.
+  boolean mayWait(Snapshot files, DomainName zone) {
+    boolean isOrdered = files.checkout.isOrdered();
+    return judges
+        .ledger()
+        .head(new Ledger.Part(files.repository, zone))
+        .map(head ->
+            !head.looksLike(files, zone)
+                && (!isOrdered || !files.contains(head) || haveGoneBackFrom(files, zone)))
+        .orElseGet(() -> isOrdered && haveGoneBackFrom(files, zone));
+  }
+
+  private boolean haveGoneBackFrom(Snapshot files, DomainName zone) {
+    return judges.ledger().known().stream()
+        .anyMatch(it ->
+            it.files().team().equals(files.team())
+                && it.files().number >= files.number
+                && (it.zone().equals(zone)
+                    || !it.files()
+                        .equals(
+                            judges
+                                .ledger()
+                                .head(new Ledger.Part(files.repository, it.zone()))
+                                .orElseThrow())));
   }
 
   private DriftScan survey() {

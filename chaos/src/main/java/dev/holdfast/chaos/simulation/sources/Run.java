@@ -168,13 +168,6 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private boolean needsOperator(Snapshot tip, RestJudge judge) {
-    return tip.team().layout().zones.stream()
-        .anyMatch(zone ->
-            judges
-                .ledger()
-                .head(new Ledger.Part(tip.repository, zone))
-                .filter(
-                    head -> !head.looksLike(tip, zone) && !judge.isPlainlyNewer(tip, head, zone))
-                .isPresent());
+    return tip.team().layout().zones.stream().anyMatch(zone -> judge.mayWait(tip, zone));
   }
 }

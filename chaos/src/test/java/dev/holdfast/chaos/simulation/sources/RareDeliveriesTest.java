@@ -306,6 +306,25 @@ public class RareDeliveriesTest {
     assertThat(live("n1")).isEqualTo(address(2));
   }
 
+  /// The order of seed 120003892 in the simulation of the cluster.
+  @Test
+  public void aLatePlannerKeepsAManualChangeFromAfterTheReturnOfItsName() {
+    begin(GIT, 2);
+    red.commit(files -> files.remove(RED.name("o1")));
+    deliver(0);
+    deliver(1);
+    commit("o1", 1);
+    Snapshot returned = red.tip();
+    commit("n1", 2);
+    deliver(0);
+    agents.machines.get(1).checkOut(returned.number);
+    agents.rest();
+    operator.send(put("o1", 2));
+    deliver(1);
+    agents.rest();
+    assertThat(live("o1")).isEqualTo(address(2));
+  }
+
   /// The order of seed 123003294.
   @Test
   public void aNameThatOnlyALatePlannerCouldRepairIsListed() {
@@ -315,11 +334,7 @@ public class RareDeliveriesTest {
     deliver(0);
     machine.checkOut(0);
     machine.restart(false);
-    operator.send(
-        new Command.PutRecordSets(
-            List.of(new Command.Put(RED.name("n1"), address(2).asList().getFirst())),
-            List.of(),
-            List.of()));
+    operator.send(put("n1", 2));
     agents.rest();
     operator.send(new Command.GiveBack(List.of(RED.name("n1"))));
     agents.rest();
@@ -531,6 +546,11 @@ public class RareDeliveriesTest {
     while (world.now().isBefore(end)) {
       agents.rest();
     }
+  }
+
+  private static Command put(String label, int address) {
+    Command.Put put = new Command.Put(RED.name(label), address(address).asList().getFirst());
+    return new Command.PutRecordSets(List.of(put), List.of(), List.of());
   }
 
   private RecordSets live(String label) {
