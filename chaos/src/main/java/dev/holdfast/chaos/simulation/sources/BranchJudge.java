@@ -109,9 +109,12 @@ final class BranchJudge {
     if (files.equals(head)) {
       return;
     }
+    boolean catchesUp = head != null && catchesUp(files, head);
     if (!ledger.accepted().contains(new Ledger.Version(files, zone))) {
       judgeBranch(caller, files, zone);
-      judgeOrder(caller, files, Optional.ofNullable(head), zone);
+      if (!catchesUp) {
+        judgeOrder(caller, files, Optional.ofNullable(head), zone);
+      }
     }
     ledger.known().add(new Ledger.Version(files, zone));
     ledger.accepted().removeIf(it -> it.zone().equals(zone));
@@ -121,7 +124,16 @@ final class BranchJudge {
     if (head != null && isNew(files) && !files.contains(head.commit())) {
       world.count(Situation.MAIN_REPLACED_BRANCH);
     }
-    remember(files, head != null && !files.contains(head.commit()));
+    remember(files, head != null && !files.contains(head.commit()), catchesUp);
+  }
+
+  /// Whether a zone that lags goes forward to a commit that the store has never had. A shallow
+  /// clone lists no ancestors, so the store cannot know that its newest commit contains that one.
+  private boolean catchesUp(Snapshot files, Snapshot head) {
+    return files.team().order() == Team.Order.SHALLOW_GIT
+        && isSuperseded(files.commit())
+        && files.contains(head.commit())
+        && taken.stream().noneMatch(it -> it.commit().equals(files.commit()));
   }
 
   private void judgeBranch(String caller, Snapshot files, DomainName zone) {
@@ -191,14 +203,16 @@ final class BranchJudge {
   /// After a force push, the new commits pass in a zone that never had the dropped one. That commit
   /// remains the newest until people go back from it on `main`, or until no zone has it after a
   /// change of the production branch.
-  private void remember(Snapshot files, boolean leavesHead) {
+  private void remember(Snapshot files, boolean leavesHead, boolean catchesUp) {
     if (!newest.equals(Optional.of(files))) {
       isNewestUndisputed = isNew(files);
     }
     boolean replacesNewest =
         newest.map(files::contains).orElse(true)
-            || (isMainProduction() && (leavesHead || isOutdated(files)))
-            || (!isNewestBinding && !heads.containsValue(newest.orElseThrow()));
+            || (isMainProduction()
+                && (leavesHead
+                    || (isOutdated(files) && !catchesUp)
+                    || (!isNewestBinding && !heads.containsValue(newest.orElseThrow()))));
     if (files.isCleanOn(Repository.MAIN) && replacesNewest) {
       newest.ifPresent(it -> it.history().forEach(abandoned::add));
       files.history().forEach(abandoned::remove);
