@@ -95,7 +95,11 @@ class StoredSourcesTest {
         read(written(Restoration.of(saved, Restoration.USUAL_LEAP, "operator", "a test")));
 
     assertThat(saved.sources()).isEqualTo(LAST.sources());
-    assertThat(restored.sources().byName()).isEqualTo(LAST.sources().byName());
+    assertThat(restored.sources().byName())
+        .hasSameSizeAs(LAST.sources().byName())
+        .allSatisfy((name, source) ->
+            assertThat(source)
+                .isEqualTo(LAST.sources().byName().get(name).losingHeadsAt(restored.revision())));
     assertThat(restored.sources().all())
         .zipSatisfy(
             LAST.sources().all().toList(),
