@@ -17,8 +17,8 @@ public sealed interface Watch<E> extends AutoCloseable permits ResumingWatch {
 
   /// The next event, or nothing if none came within `wait` or the watch is closed.
   ///
-  /// @throws HistoryGoneException if no node still has the changes after the watch's position; the
-  ///   watch is then closed
+  /// @throws HistoryGoneException if no node that responds still has the changes after the watch's
+  ///   position; the watch is then closed
   /// @throws HoldfastException after any other permanent failure; the watch is then closed
   Optional<E> next(Duration wait) throws InterruptedException;
 

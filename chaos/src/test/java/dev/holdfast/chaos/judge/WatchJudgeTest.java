@@ -163,7 +163,17 @@ class WatchJudgeTest {
     assertThat(found(opened(1, 1), gone, opened(2, -1), message(2, 4))).isEmpty();
     assertThat(found(opened(1, 1), gone, opened(2, 3), message(2, 4, THIRD)))
         .containsExactly(WatchedStream.RESUMABLE);
-    assertThat(found(opened(1, 1), gone, opened(2, 1), opened(3, -1), message(3, 4)))
+  }
+
+  @Test
+  void acceptsANewWatchAfterThatErrorOnlyIfNoOtherNodeHasContinuedTheWatch() {
+    WatchExpired gone = new WatchExpired("w", 1, Duration.ofMillis(1));
+
+    assertThat(found(opened(1, 1), gone, opened(2, 1), opened(3, 1), opened(4, -1), message(4, 4)))
+        .isEmpty();
+    assertThat(found(opened(1, 1), gone, opened(2, 1), message(2, 1), opened(3, -1), message(3, 4)))
+        .containsExactly(WatchedStream.RESUMABLE);
+    assertThat(found(opened(1, 1), opened(2, 1), opened(3, -1), message(3, 4)))
         .containsExactly(WatchedStream.RESUMABLE);
   }
 

@@ -29,7 +29,11 @@ public final class WatchedStream {
   private long complete;
 
   private boolean begun;
+
+  /// Whether a node has said that the next changes are gone, and none has sent a message after
+  /// that. The client asks each other node once, which may be down, before it reports the error.
   private boolean hasExpired;
+
   private final List<Endpoint> partly = new ArrayList<>();
   private final List<Endpoint> current = new ArrayList<>();
   private long partlyOf = -1;
@@ -48,6 +52,7 @@ public final class WatchedStream {
     if (before == null || !before.begun) {
       return;
     }
+    hasExpired = begun && before.hasExpired;
     if (opened.afterRevision() > before.complete) {
       requireNothingBetween(before.complete, opened.afterRevision(), RESUMABLE, before.opened);
     } else if (!begun && before.hasExpired) {
@@ -66,6 +71,7 @@ public final class WatchedStream {
 
   void add(WatchMessage message) {
     resultBuilder.count("messages");
+    hasExpired = false;
     if (message.current()) {
       current.addAll(message.endpoints());
     } else if (!begun) {
