@@ -182,6 +182,7 @@ final class Judges {
   private void judgeFiles(
       String caller, Snapshot files, State before, Command command, Outcome outcome) {
     names.called(before, caller, files, command);
+    movedSince(before).forEach(it -> names.offered(before, caller, files, it.zone()));
     if (outcome instanceof Outcome.SourceJoined joined) {
       sources.put(files.repository, joined.source());
     } else if (outcome instanceof Outcome.PlannerReported
@@ -196,11 +197,7 @@ final class Judges {
       branches.ifPresent(it -> it.reported(caller, branch, files.repository));
     } else if (branches.isPresent()) {
       if (command instanceof Command.OfferVersions || command instanceof Command.SealPlan) {
-        store
-            .state()
-            .sources()
-            .all()
-            .filter(it -> it.head().movedAt() > before.revision())
+        movedSince(before)
             .filter(it -> it.extent() != HeadProgress.Extent.NO_FILES)
             .map(SourceZone::zone)
             // An edit that comes in one command with its commit was deployed on top of that commit.
@@ -208,12 +205,7 @@ final class Judges {
             .forEach(zone -> branches.get().taken(caller, files, zone));
       }
     } else if (outcome instanceof Outcome.VersionsOffered) {
-      store
-          .state()
-          .sources()
-          .all()
-          .filter(it -> it.head().movedAt() > before.revision())
-          .forEach(it -> order.taken(caller, files, it.zone()));
+      movedSince(before).forEach(it -> order.taken(caller, files, it.zone()));
     } else if (command instanceof Command.SealPlan seal) {
       if (outcome instanceof Outcome.PlanSealed) {
         order.sealed(
@@ -225,6 +217,10 @@ final class Judges {
         world.count(Situation.SEAL_REFUSED);
       }
     }
+  }
+
+  private Stream<SourceZone> movedSince(State before) {
+    return store.state().sources().all().filter(it -> it.head().movedAt() > before.revision());
   }
 
   private void judgeRecords(State before, Command command, List<DomainName> changed) {

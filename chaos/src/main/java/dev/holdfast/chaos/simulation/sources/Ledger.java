@@ -22,6 +22,8 @@ import java.util.Set;
 /// @param liveWithout for how long a head that lacks the name has been fully applied
 /// @param createdBelowWildcard when a plan created each name that is unchanged since, if a wildcard
 ///   had answered for that name
+/// @param isOfferedWithCertainty for each name that a head has had since its last retirement,
+///   whether the source of any planner that has moved such a head was certain
 record Ledger(
     SequencedMap<Part, Integer> heads,
     Set<Version> known,
@@ -29,7 +31,8 @@ record Ledger(
     Map<DomainName, Origin> written,
     Set<DomainName> manuallyChanged,
     Map<DomainName, Duration> liveWithout,
-    Map<DomainName, Instant> createdBelowWildcard) {
+    Map<DomainName, Instant> createdBelowWildcard,
+    Map<DomainName, Boolean> isOfferedWithCertainty) {
 
   /// The files of one team in one zone.
   record Part(Repository repository, DomainName zone) {}
@@ -56,6 +59,7 @@ record Ledger(
         new HashMap<>(),
         new HashSet<>(),
         new HashMap<>(),
+        new HashMap<>(),
         new HashMap<>());
   }
 
@@ -77,6 +81,7 @@ record Ledger(
         new HashMap<>(written),
         new HashSet<>(manuallyChanged),
         new HashMap<>(liveWithout),
-        new HashMap<>(createdBelowWildcard));
+        new HashMap<>(createdBelowWildcard),
+        new HashMap<>(isOfferedWithCertainty));
   }
 }

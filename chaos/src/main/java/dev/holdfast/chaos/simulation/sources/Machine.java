@@ -2,7 +2,6 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.Planner;
-import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.single.Agents;
@@ -146,14 +145,8 @@ final class Machine {
     return isOfEarlierRelease;
   }
 
-  /// Whether the store is not sure to which source the planner belongs.
   boolean isUncertain() {
-    return store
-        .state()
-        .sources()
-        .membershipOf(new Reporter(caller.name, caller.name).key())
-        .filter(it -> !it.isCertain())
-        .isPresent();
+    return NameJudge.isUncertain(store.state(), caller.name);
   }
 
   String branch() {

@@ -72,6 +72,7 @@ final class NameJudge {
   void changed(State before, State after, Command command, List<DomainName> owners) {
     if (command instanceof Command.Retire) {
       owners.forEach(owner -> judgeRetirement(after, owner));
+      owners.forEach(ledger.isOfferedWithCertainty()::remove);
     }
     for (DomainName owner : owners) {
       ledger.createdBelowWildcard().remove(owner);
@@ -179,6 +180,24 @@ final class NameJudge {
     } else if (command instanceof Command.JoinSource) {
       ofEarlierPlanners.remove(planner);
     }
+  }
+
+  /// A planner or job has moved the head of a zone to these files.
+  void offered(State before, String caller, Snapshot files, DomainName zone) {
+    boolean isCertain = !isUncertain(before, caller);
+    files.entries.keySet().stream()
+        .filter(owner -> owner.isWithin(zone))
+        .forEach(
+            owner -> ledger.isOfferedWithCertainty().merge(owner, isCertain, Boolean::logicalOr));
+  }
+
+  /// Whether the store is not sure to which source the planner belongs.
+  static boolean isUncertain(State state, String planner) {
+    return state
+        .sources()
+        .membershipOf(new Reporter(planner, planner).key())
+        .filter(it -> !it.isCertain())
+        .isPresent();
   }
 
   static boolean hasReport(State state, String planner) {

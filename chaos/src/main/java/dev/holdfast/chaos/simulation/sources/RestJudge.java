@@ -145,7 +145,10 @@ final class RestJudge {
     for (DomainName owner : Layout.ALL) {
       if (!store.state().zones().contents(owner).isEmpty()
           && !judges.ledger().isInAHead(owner)
-          && !world.exempts(Situation.LEFT_BEFORE_UPGRADE, isUpgrade)) {
+          && !world.exempts(Situation.LEFT_BEFORE_UPGRADE, isUpgrade)
+          && !world.exempts(
+              Situation.LEFT_WHILE_UNCERTAIN,
+              !judges.ledger().isOfferedWithCertainty().getOrDefault(owner, true))) {
         throw Property.PROGRESS.broken(
             "a name that has left the files is not retired", owner, details(owner));
       }

@@ -77,7 +77,10 @@ public enum Situation implements Counted {
       "That release retires by votes, whatever has become of the plan."),
   LEFT_BEFORE_UPGRADE(
       "names that stayed after they had left the files",
-      "Names that left the files before an upgrade belong to no source.");
+      "Names that left the files before an upgrade belong to no source."),
+  LEFT_WHILE_UNCERTAIN(
+      "names that stayed after they had left the files of uncertain planners",
+      "Only planners whose source was not certain have offered the name, so it belongs to no source.");
 
   private final String words;
   private final String reason;

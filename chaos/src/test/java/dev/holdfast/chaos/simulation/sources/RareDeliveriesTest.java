@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,8 @@ public class RareDeliveriesTest {
           Situation.BACK_TO_DROPPED,
           Situation.BACK_AFTER_EARLIER_PLANNER,
           Situation.OUTDATED_IN_OTHER_ZONE,
-          Situation.RETIRED_BY_VOTES);
+          Situation.RETIRED_BY_VOTES,
+          Situation.LEFT_WHILE_UNCERTAIN);
 
   private final SeededRandom random = new SeededRandom(0);
   private final World world = new World(1, false);
@@ -487,6 +489,34 @@ public class RareDeliveriesTest {
     deliver(0);
     restFor(Operator.RETIREMENT_DELAY.multipliedBy(2));
     assertThat(world.counts()).containsKey(Situation.RETIRED_BY_VOTES);
+  }
+
+  @Test
+  void aNameStaysThatOnlyAnUncertainPlannerHasOffered() {
+    begin(Team.Order.NUMBERS, 1);
+    Machine machine = agents.machines.getFirst();
+    red.commit(files -> {
+      Stream.of("n1", "n2", "n3", "o1", "o2").map(RED::name).forEach(files::remove);
+      RED.swapWildcard(files);
+      files.put(RED.name("mail2"), address(1));
+    });
+    machine.pull();
+    machine.restart(true);
+    agents.rest();
+    assertThat(machine.isUncertain()).isTrue();
+
+    red.commit(files -> {
+      files.clear();
+      files.putAll(red.at(0).entries);
+    });
+    machine.pull();
+    machine.restart(false);
+    restFor(Operator.RETIREMENT_DELAY.multipliedBy(2));
+    new RestJudge(world, store, judges).judgeRetirements(false);
+
+    assertThat(machine.isUncertain()).isFalse();
+    assertThat(live("mail2")).isEqualTo(address(1));
+    assertThat(world.counts()).containsKey(Situation.LEFT_WHILE_UNCERTAIN);
   }
 
   private Repository repository(Layout layout, Team.Order order, String source) {
