@@ -228,7 +228,7 @@ public final class AsWantedOrListed implements CommandListener {
           name.keptOut.add(value);
         }
         // A rollback also holds back values that have not reached the name yet.
-        if (command instanceof Command.RollBack || !left.equals(wanted(was).find(type))) {
+        if (command instanceof Command.RollBack || isChanged(type, was, is)) {
           List<ManualEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
           if (!canBeOvertaken(before, is)) {
             edits.clear();
@@ -242,6 +242,12 @@ public final class AsWantedOrListed implements CommandListener {
           "plan %d changes %s from %s to %s, although its file entry is the same"
               .formatted(is.generation(), is.owner(), wanted(was), wanted(is)));
     }
+  }
+
+  /// To replace a pool by its own addresses is a change too, because it ends the failover.
+  private static boolean isChanged(RecordType type, NameState was, NameState is) {
+    return !wanted(is).find(type).equals(wanted(was).find(type))
+        || (type.equals(RecordType.A) && was.definition().isEmpty() != is.definition().isEmpty());
   }
 
   /// Whether a planner has drawn a greater generation than that of a person's plan which goes live
