@@ -83,6 +83,10 @@ final class SourceBugs {
             "fully applied",
             edit(ORDER, "source.headsLostAt() > offer.base()", "false")),
         ScriptedBugs.of(
+            "aFirstHeadIsNotFullyAppliedIfAnEarlierPlannerHasRetiredOneOfItsNames",
+            "fully applied",
+            edit(MOVES, "PlannersWithoutSource.mayHaveRetired(state, offer, move)", "false")),
+        ScriptedBugs.of(
             "aNameThatOnlyALatePlannerCouldRepairIsListed",
             "newest or listed",
             edit(

@@ -297,7 +297,11 @@ public enum Feature {
 
   /// The loss of a head, by `source forget` or a restore, refuses the offers that were computed
   /// before it.
-  LOST_HEADS(10);
+  LOST_HEADS(10),
+
+  /// A head is not fully applied if a planner of an earlier release may have retired one of its new
+  /// names after the files were compared.
+  OVERTAKING_RETIREMENTS(10);
 
   private final int format;
 

@@ -17,6 +17,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.HeadProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -409,6 +410,26 @@ public class RareDeliveriesTest {
     agents.job(red.tip()).step();
     agents.rest();
     assertThat(live("n1")).isEqualTo(address(1));
+  }
+
+  /// The order of seed 126026055.
+  @Test
+  public void aFirstHeadIsNotFullyAppliedIfAnEarlierPlannerHasRetiredOneOfItsNames() {
+    operator.createZones();
+    red = repository(RED, NONE, "red");
+    agents.addMachine(red, true);
+    agents.rest();
+    Fleet.Agent job = agents.job(red.tip());
+    job.caller().takeUntil(2, false, job.work());
+    red.commit(files -> files.remove(RED.name("o2")));
+    deliver(0);
+    restFor(Operator.RETIREMENT_DELAY.multipliedBy(2));
+    assertThat(live("o2").isEmpty()).isTrue();
+
+    job.caller().resume();
+
+    assertThat(judges.stored(new Ledger.Part(red, Layout.SHOP)).orElseThrow().extent())
+        .isEqualTo(HeadProgress.Extent.PARTLY_PLANNED);
   }
 
   /// The order of seed 120000514. The offer has no names, because the planner has read a head.

@@ -419,8 +419,9 @@ public final class HeadMoves {
       // That planner may be ahead although the zone is as the head says, by a commit and its
       // revert.
       next = next.mixed(true);
-      if (headOf(state.sources(), stored.zone()).isEmpty()
-          && PlannersWithoutSource.mayHaveOvertaken(state, offer)) {
+      if (PlannersWithoutSource.mayHaveRetired(state, offer, move)
+          || (headOf(state.sources(), stored.zone()).isEmpty()
+              && PlannersWithoutSource.mayHaveOvertaken(state, offer))) {
         next = next.markedDirty(change);
       }
     }
