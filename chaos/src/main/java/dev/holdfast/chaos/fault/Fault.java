@@ -29,6 +29,12 @@ public interface Fault {
     return false;
   }
 
+  /// Whether it keeps a node down until the others have committed something. Two such faults at a
+  /// time would leave no quorum, and wait for each other.
+  default boolean waitsForCommits() {
+    return false;
+  }
+
   /// Injects the fault.
   ///
   /// @param random decides what the schedule leaves open

@@ -35,12 +35,16 @@ public interface FaultContext {
   /// @throws IllegalStateException if it takes longer than a node may after a partition
   void awaitCurrent(NodeProcess node) throws InterruptedException;
 
-  /// Reserves nodes for a fault; empty if another fault has reserved one of them.
+  /// Reserves nodes that have joined the cluster; empty if another fault has reserved one of them.
   List<NodeProcess> reserve(NodeSelection victims, RandomGenerator random);
+
+  /// Like [#reserve], but may also choose a node that is still joining. That one may have neither a
+  /// data directory nor a log yet.
+  List<NodeProcess> reserveEvenIfJoining(NodeSelection victims, RandomGenerator random);
 
   /// Releases reserved nodes.
   void letGo(List<NodeProcess> nodes);
 
-  /// Adds a node that joined to the targets of all clients.
+  /// Adds a node that has joined to the targets of all clients and faults.
   void addNode(NodeProcess node);
 }

@@ -13,6 +13,7 @@ public interface NodeFaults {
     void on(NodeProcess node) throws Exception;
   }
 
+  /// Applies a fault that needs nothing of its nodes but their processes.
   static Optional<ActiveFault> each(
       FaultContext faultContext,
       NodeSelection victims,
@@ -20,7 +21,7 @@ public interface NodeFaults {
       NodeAction harm,
       NodeAction undo)
       throws Exception {
-    List<NodeProcess> nodes = faultContext.reserve(victims, random);
+    List<NodeProcess> nodes = faultContext.reserveEvenIfJoining(victims, random);
     if (nodes.isEmpty()) {
       return Optional.empty();
     }

@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -54,6 +56,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private final Consumer<String> output;
   private final HoldfastClient observer;
   private final Set<NodeProcess> held = new HashSet<>();
+  private final Set<NodeProcess> joined = ConcurrentHashMap.newKeySet();
   private Optional<RegionRun> region = Optional.empty();
   private Optional<SignedRun> signed = Optional.empty();
   private Optional<ProviderRun> provider = Optional.empty();
@@ -75,6 +78,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
     this.dns = dns;
     this.stopwatch = stopwatch;
     this.output = output;
+    joined.addAll(cluster.nodes());
     this.observer =
         cluster.client("observer", ClientOptions.DEFAULT.withTryTimeout(Duration.ofMillis(800)));
   }
@@ -175,16 +179,27 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
 
   @Override
   public List<NodeProcess> reserve(NodeSelection victims, RandomGenerator random) {
+    return reserve(victims, random, joined::contains);
+  }
+
+  @Override
+  public List<NodeProcess> reserveEvenIfJoining(NodeSelection victims, RandomGenerator random) {
+    return reserve(victims, random, _ -> true);
+  }
+
+  private List<NodeProcess> reserve(
+      NodeSelection victims, RandomGenerator random, Predicate<NodeProcess> isEligible) {
     Random order = new Random(random.nextLong());
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    List<NodeProcess> nodes = tryReserve(victims, order);
+    List<NodeProcess> nodes = tryReserve(victims, order, isEligible);
     while (nodes.isEmpty() && System.nanoTime() < deadline && rest()) {
-      nodes = tryReserve(victims, order);
+      nodes = tryReserve(victims, order, isEligible);
     }
     return nodes;
   }
 
-  private List<NodeProcess> tryReserve(NodeSelection victims, Random order) {
+  private List<NodeProcess> tryReserve(
+      NodeSelection victims, Random order, Predicate<NodeProcess> isEligible) {
     List<NodeProcess> wanted =
         victims == NodeSelection.LEADER
             ? leaderNow().stream().toList()
@@ -193,7 +208,10 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
       int count = victims.count(cluster.nodes().size());
       List<NodeProcess> free =
           new ArrayList<>(
-              wanted.stream().filter(node -> node.isAlive() && !held.contains(node)).toList());
+              wanted.stream()
+                  .filter(isEligible)
+                  .filter(node -> node.isAlive() && !held.contains(node))
+                  .toList());
       if (free.size() < count) {
         return List.of();
       }
@@ -223,6 +241,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
 
   @Override
   public void addNode(NodeProcess node) {
+    joined.add(node);
     dns.addNode(node);
     crowd.addNode(node);
     commits.addNode(node);

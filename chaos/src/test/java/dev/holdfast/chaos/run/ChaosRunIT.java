@@ -148,6 +148,25 @@ class ChaosRunIT {
     assertThat(lines).anyMatch(line -> line.contains("answered like the others"));
   }
 
+  /// A joining node has no log yet that a fault could damage.
+  @Test
+  @Tag("full-only")
+  void aNodeIsReplacedWhileOtherFaultsDamageLogs() throws Exception {
+    RunOptions options =
+        new RunOptions(
+            1,
+            Duration.ofSeconds(120),
+            List.of("replace-node", "damaged-log", "fall-behind"),
+            directory.resolve("run.html"),
+            false,
+            false,
+            false,
+            Optional.empty());
+    List<String> lines = new ArrayList<>();
+
+    assertThat(ChaosRun.run(options, lines::add)).as(String.join("\n", lines)).isTrue();
+  }
+
   /// Each of the four segments starts all clients anew, and is judged from a checkpoint.
   @Test
   @Tag("full-only")

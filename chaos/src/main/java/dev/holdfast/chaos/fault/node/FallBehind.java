@@ -8,7 +8,6 @@ import dev.holdfast.chaos.fault.Fault;
 import dev.holdfast.chaos.fault.FaultContext;
 import dev.holdfast.chaos.fault.NodeFaults;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,6 +35,11 @@ public record FallBehind() implements Fault {
 
   @Override
   public boolean endsNode() {
+    return true;
+  }
+
+  @Override
+  public boolean waitsForCommits() {
     return true;
   }
 
@@ -91,8 +95,7 @@ public record FallBehind() implements Fault {
   private static long oldest(FaultContext faultContext, NodeProcess but) throws IOException {
     long oldest = Long.MAX_VALUE;
     for (NodeProcess node : faultContext.cluster().nodes()) {
-      // A node that another fault replaces has lost its directory.
-      if (!node.equals(but) && Files.exists(node.dataDirectory().resolve("raft"))) {
+      if (!node.equals(but)) {
         oldest = Math.min(oldest, LogFile.beginning(node.dataDirectory()));
       }
     }

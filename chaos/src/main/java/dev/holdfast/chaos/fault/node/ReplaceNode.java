@@ -43,6 +43,11 @@ public record ReplaceNode() implements Fault {
   }
 
   @Override
+  public boolean waitsForCommits() {
+    return true;
+  }
+
+  @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
       throws Exception {
     return NodeFaults.one(faultContext, random, lost -> begin(faultContext, lost));

@@ -88,6 +88,7 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
       storm++;
       List<Fault> mixed = new ArrayList<>(faults);
       Collections.shuffle(mixed, random);
+      mixed.removeAll(mixed.stream().filter(Fault::waitsForCommits).skip(1).toList());
       int count = Math.min(mixed.size(), random.nextInt(2, MAX_AT_ONCE + 1));
       for (Fault fault : mixed.subList(0, count)) {
         Duration begins = drawn(random, Duration.ZERO, MIN);

@@ -1,11 +1,17 @@
 package dev.holdfast.chaos.fault.schedule;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.holdfast.chaos.fault.Fault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A seed determines the schedule: first each fault alone, then several at a time.
@@ -60,6 +66,22 @@ class ScheduleTest {
                 .isBetween(2L, 3L);
           });
     }
+  }
+
+  @Test
+  void noStormReplacesANodeWhileAnotherFallsBehind() {
+    List<Fault> faults =
+        Stream.of("replace-node", "fall-behind", "kill-node")
+            .map(name -> Faults.named(name).orElseThrow())
+            .toList();
+
+    Map<Integer, Set<String>> storms =
+        together(Schedule.of(1, LONG, faults)).stream()
+            .collect(groupingBy(ScheduledFault::storm, mapping(it -> it.fault().name(), toSet())));
+
+    assertThat(Set.copyOf(storms.values()))
+        .containsExactlyInAnyOrder(
+            Set.of("replace-node", "kill-node"), Set.of("fall-behind", "kill-node"));
   }
 
   @Test
