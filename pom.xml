@@ -75,45 +75,48 @@
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <!-- The newest release for which the module route53 is published. -->
     <awssdk.version>2.59.7</awssdk.version>
     <axe-core.version>4.6.3</axe-core.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <gson.version>2.14.0</gson.version>
-    <!-- The newest grpc-java whose native code generator is published for Linux. -->
-    <grpc.version>1.83.1</grpc.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <gson.version>2.15.0</gson.version>
+    <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <icu4j.version>79.1</icu4j.version>
+    <jackson.version>3.3.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.14.4</junit.version>
-    <logback.version>1.6.6</logback.version>
-    <logstash-logback-encoder.version>8.1</logstash-logback-encoder.version>
-    <opentelemetry.version>1.62.0</opentelemetry.version>
-    <opentelemetry-instrumentation.version>2.28.1-alpha</opentelemetry-instrumentation.version>
-    <opentelemetry-proto.version>1.7.0-alpha</opentelemetry-proto.version>
+    <junit.version>5.14.5</junit.version>
+    <logback.version>1.6.10</logback.version>
+    <logstash-logback-encoder.version>9.0</logstash-logback-encoder.version>
+    <!-- The release for which the instrumentation is built. -->
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry-instrumentation.version>2.34.0-alpha</opentelemetry-instrumentation.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <maxmind-db.version>4.2.0</maxmind-db.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <hash4j.version>0.31.0</hash4j.version>
-    <!-- The newest Netty whose native transport is published for Linux. -->
-    <netty.version>4.2.18.Final</netty.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <hash4j.version>0.32.0</hash4j.version>
+    <netty.version>4.2.22.Final</netty.version>
     <pcollections.version>5.0.0</pcollections.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <pitest.version>1.30.2</pitest.version>
     <picocli.version>4.7.7</picocli.version>
-    <google-common-protos.version>2.64.1</google-common-protos.version>
-    <playwright.version>1.64.0</playwright.version>
-    <preact.version>10.26.4</preact.version>
-    <jgit.version>7.8.0.202609011348-r</jgit.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
+    <google-common-protos.version>2.85.0</google-common-protos.version>
+    <playwright.version>1.66.1</playwright.version>
+    <preact.version>10.28.0</preact.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- The newest release of this module. The interfaces that it implements are the same in ratis.version. -->
+    <ratis-metrics-default.version>3.3.0</ratis-metrics-default.version>
+    <ratis.version>3.3.1</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <tlatools.version>1.1.0</tlatools.version>
-    <z3.version>4.14.1</z3.version>
+    <z3.version>5.3.3</z3.version>
   </properties>
 
   <dependencyManagement>
@@ -234,6 +237,14 @@
         <groupId>io.opentelemetry.instrumentation</groupId>
         <artifactId>opentelemetry-instrumentation-bom-alpha</artifactId>
         <version>${opentelemetry-instrumentation.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- Only the encoder of JSON logs uses Jackson. -->
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -403,7 +414,7 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
+        <version>${ratis-metrics-default.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -515,17 +526,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -567,7 +578,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -583,7 +594,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
           <executions>
             <execution>
               <!-- A module whose integration tests start many nodes gives this execution a phase. -->
@@ -615,7 +626,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${holdfast.jvm} ${tests.compiler} -XX:+UseCompactObjectHeaders -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -Xmx1g ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -ea</argLine>
             <forkCount>${tests.jvms}</forkCount>
@@ -632,7 +643,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${holdfast.jvm} ${integration.compiler} -Xmx2g ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -ea</argLine>
             <forkCount>${tests.jvms}</forkCount>
@@ -663,9 +674,9 @@
                dependency would pull in copies that other libraries ship without relocating them. -->
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <ignoreProjectDependencies>true</ignoreProjectDependencies>
             <failOnMissingSources>false</failOnMissingSources>
             <importDependencies>
@@ -696,7 +707,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
@@ -707,8 +718,8 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
-                  <message>Holdfast needs Maven 3.8 or newer: use ./mvnw, which brings its own.</message>
+                  <version>[3.10,)</version>
+                  <message>Holdfast needs Maven 3.10 or newer: use ./mvnw, which brings its own.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -846,7 +857,7 @@
             <!-- Finds a JDK 25 on this machine by itself, so that Maven may run on an older one. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.2.0</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <goals>
@@ -964,7 +975,7 @@
             <!-- spotless:apply repairs each module it is asked for. The profile "lint" checks the format. -->
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <includes>

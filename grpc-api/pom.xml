@@ -80,13 +80,13 @@
           <execution>
             <id>default</id>
             <configuration>
-              <binaryMavenPlugins>
-                <binaryMavenPlugin>
+              <plugins>
+                <plugin kind="binary-maven">
                   <groupId>io.grpc</groupId>
                   <artifactId>protoc-gen-grpc-java</artifactId>
                   <version>${grpc.version}</version>
-                </binaryMavenPlugin>
-              </binaryMavenPlugins>
+                </plugin>
+              </plugins>
             </configuration>
           </execution>
           <execution>

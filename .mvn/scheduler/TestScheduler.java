@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import javax.inject.Inject;
 import javax.inject.Named;
 import javax.inject.Singleton;
+import org.apache.maven.api.services.MessageBuilderFactory;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.resolver.filter.ScopeArtifactFilter;
 import org.apache.maven.execution.BuildFailure;
@@ -78,6 +79,7 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
 
   private final Builder maven;
   private final BuildPluginManager plugins;
+  private final MessageBuilderFactory messages;
   private final BuildTimes times;
 
   /// By module, the executions that wait until it is packaged.
@@ -89,9 +91,13 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
 
   @Inject
   public TestScheduler(
-      @Named("multithreaded") Builder maven, BuildPluginManager plugins, BuildTimes times) {
+      @Named("multithreaded") Builder maven,
+      BuildPluginManager plugins,
+      MessageBuilderFactory messages,
+      BuildTimes times) {
     this.maven = maven;
     this.plugins = plugins;
+    this.messages = messages;
     this.times = times;
   }
 
@@ -169,7 +175,7 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
           | MojoExecutionException
           | PluginConfigurationException
           | PluginManagerException e) {
-        fail(job, new LifecycleExecutionException(mojo, project, e));
+        fail(job, new LifecycleExecutionException(messages, mojo, project, e));
         if (project.isExecutionRoot()) {
           status.halt();
         }

@@ -30,6 +30,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -213,7 +214,7 @@ class RatisPatchesTest {
         });
   }
 
-  /// Ratis' file has a configuration from before n3 was added, as it does after a failed write. The
+  /// Ratis' file has a configuration from before n3 was added, as it does after a power cut. The
   /// log has no newer configuration that would correct it.
   @Test
   void anOutdatedFileOfTheMembersIsNotUsed() throws IOException {
@@ -235,6 +236,35 @@ class RatisPatchesTest {
     Files.write(logDirectory("n1").resolve("raft-meta.conf"), older.build().toByteArray());
 
     assertThat(start("n1").members().configuration()).isEqualTo(members);
+  }
+
+  @Test
+  void aDamagedFileOfTheMembersIsNotUsed() throws IOException {
+    Configuration members = start("n1").members().configuration();
+    cluster.stop("n1");
+    Files.writeString(logDirectory("n1").resolve("raft-meta.conf"), "no log entry");
+
+    assertThat(start("n1").members().configuration()).isEqualTo(members);
+  }
+
+  /// The node learns of the members without a log entry, as it does from a snapshot.
+  @Test
+  void aNodeStartsWithNewerMembersThanItsLogHas() throws IOException {
+    RatisReplica node = start("n1");
+    RaftConfigurationProto all =
+        LogProtoUtils.toLogEntryProto(node.division().getRaftConf(), 1L, 3).getConfigurationEntry();
+    RaftConfigurationProto newer =
+        all.toBuilder()
+            .clearPeers()
+            .addAllPeers(
+                all.getPeersList().stream()
+                    .filter(peer -> !peer.getId().toStringUtf8().equals("n3"))
+                    .toList())
+            .build();
+    node.division().getStateMachine().event().notifyConfigurationChanged(1, 7, newer);
+    cluster.stop("n1");
+
+    assertThat(start("n1").members().configuration().voters()).containsOnlyKeys("n1", "n2");
   }
 
   @Test

@@ -108,6 +108,16 @@ final class ResendingAppender extends GrpcLogAppender {
     return request == null || !isRunning() ? null : CommitLimit.toMatchingEntries(request);
   }
 
+  /// Ratis would send the first entry of a purged log without the one before it, if it believes
+  /// that the follower's snapshot ends there. It believes that of index 0 for any follower, whose
+  /// entry 0 may be from another term. So such a follower always has to fetch a snapshot.
+  @Override
+  public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    long next = getFollower().getNextIndex();
+    return super.shouldInstallSnapshot(hasSnapshot)
+        || (next > 0 && next == getRaftLog().getStartIndex() && getPrevious(next) == null);
+  }
+
   /// Ratis names the first entry of the log when it asks a follower to fetch a snapshot. A follower
   /// whose snapshot ends just before that entry replies that it needs none. But the leader cannot
   /// send the entry without the term of the one before it, which it has purged. So this names the

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// The last committed members that this node knows, synced to disk.
 ///
-/// Ratis keeps them in a file of its own, and only logs an error when that cannot be written. Once
+/// Ratis keeps them in a file of its own, which a power cut can set back to an older version. Once
 /// the log is purged no other copy is left, and a node that fell back to the members of its first
 /// start could elect a leader with the wrong ones.
 public final class MembersFile {
