@@ -256,6 +256,7 @@ public final class GeoIpTable {
       return link;
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // The table owns its memory, and closes it.
     GeoIpTable build(int v4, int v6, Instant builtAt) {
       long bytes = (long) Integer.BYTES * words.position();
       Arena memory = Arena.ofShared();
