@@ -188,10 +188,17 @@ public final class AsWantedOrListed implements CommandListener {
   private boolean isAtRest(State state, NameState live, Name name) {
     return !name.isLastWriteManual
         && name.desiredState.equals(Optional.of(wanted(live)))
+        && !hasUnwantedPool(live, name.desiredState.orElseThrow())
         && takenIn.values().stream().allMatch(files -> files >= name.changedIn)
         && waiting(state, live).findAny().isEmpty()
         && state.plans().open().stream()
             .noneMatch(plan -> isOfPlanner(plan) && plan.generation() > live.generation());
+  }
+
+  /// A put can give a pool the TTL of plain addresses.
+  private static boolean hasUnwantedPool(NameState stored, RecordSets desiredState) {
+    return !stored.definition().isEmpty()
+        && desiredState.find(RecordType.A).orElseThrow().ttlSeconds() != POOL_TTL_SECONDS;
   }
 
   private boolean isOfPlanner(Plan plan) {
@@ -336,15 +343,11 @@ public final class AsWantedOrListed implements CommandListener {
   private static boolean differsManually(NameState stored, RecordSets next, Name name) {
     RecordSets live = wanted(stored);
     RecordSets desiredState = name.desiredState.orElseThrow();
-    // A put can give a pool the TTL of plain addresses.
-    boolean hasUnwantedPool =
-        !stored.definition().isEmpty()
-            && desiredState.find(RecordType.A).orElseThrow().ttlSeconds() != POOL_TTL_SECONDS;
     List<RecordType> edited =
         TYPES.stream()
             .filter(type ->
                 !live.find(type).equals(desiredState.find(type))
-                    || hasUnwantedPool && type.equals(RecordType.A))
+                    || hasUnwantedPool(stored, desiredState) && type.equals(RecordType.A))
             .filter(type ->
                 name.keptOut.contains(new Undone(type, desiredState.find(type)))
                     || name.edits.getOrDefault(type, List.of()).stream()
