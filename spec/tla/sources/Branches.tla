@@ -81,10 +81,12 @@ Ancestry(tree, other) ==
     ELSE IF tree.version.commit \in Ancestors(other) /\ other \in History(tree.remote) THEN "before"
     ELSE "apart"
 
-(* The branch that a client states for its commit.                         *)
+(* The branch that a client states for its commit. A shallow clone has     *)
+(* only the tip of the side branch.                                        *)
 BranchOf(sender, tree) ==
-    IF sender \notin Strict /\ source.branch = "idea" /\ tree.version.commit \in History(repo.idea)
-    THEN "idea" ELSE tree.local
+    LET onIdea == IF AreShallow THEN {repo.idea} ELSE History(repo.idea)
+    IN  IF sender \notin Strict /\ source.branch = "idea" /\ tree.version.commit \in onIdea
+        THEN "idea" ELSE tree.local
 
 Job == "job"  \* in place of a planner
 
@@ -163,11 +165,18 @@ IsCleanOnBranch(o) == o.version.files = "clean" /\ o.branch = source.branch
 IsCandidate(o)     == IsCleanOnBranch(o) /\ ~IsRejected(o) /\ ~IsOutdated(o)
 IsAfterLast(o)     == o.toLast = "after" \/ (o.toLast = "unknown" /\ IsLaterByTime(o, source.last))
 
+(* A head may be later on the branch than the last commit, if it came      *)
+(* while the source had another branch.                                    *)
+IsBeforeHead(o) ==
+    \/ o.toHead = "before"
+    \/ /\ HeadTimeCounts /\ o.toHead = "unknown" /\ head[o.zone].branch = o.branch
+       /\ Time(o.commit) < Time(head[o.zone].version.commit)
+
 (* The comparison is with the branch's last commit, and not with the head. *)
 (* So no side branch that has become the head can lock the branch out.     *)
 (* Without a last commit, the times of the commits decide.                 *)
 PassesByBranch(o) ==
-    /\ BranchPasses /\ IsCandidate(o) /\ o.toHead # "before"
+    /\ BranchPasses /\ IsCandidate(o) /\ ~IsBeforeHead(o)
     /\ CASE source.last = 0        -> Time(o.commit) > Time(head[o.zone].version.commit)
          [] source.last = o.commit -> LastReachesAllZones /\ head[o.zone].isBeforeLast /\ ~IsEditOfHead(o)
          [] OTHER                  -> IsAfterLast(o)
@@ -488,10 +497,13 @@ OnlyProductionGoesLive ==
 
 (* No outdated commit may go live in any zone, unless people ask for it.   *)
 (* They may have asked when it went live in another zone. Taking back an   *)
-(* edit of a zone's own commit does not count.                             *)
+(* edit of a zone's own commit does not count. A checkout in the clones of *)
+(* the planners does not ask for the commit of a job.                      *)
 NoOutdatedCommit ==
     [][\A z \in Changed :
-          live'[z].commit \in past.outdated \ {live[z].commit} => IsAskedFor(z) \/ live'[z] = past.wayBack]_vars
+          live'[z].commit \in past.outdated \ {live[z].commit} =>
+              \/ IF IsByJob THEN head[z].accepted = live'[z] ELSE IsAskedFor(z)
+              \/ live'[z] = past.wayBack]_vars
 
 (* A commit that main has merged must not replace one of main's own that   *)
 (* it lacks, unless people ask for that.                                   *)

@@ -28,7 +28,7 @@ ASSUME Without \subseteq
       "before last is outdated", "rejected everywhere", "plain job asks",
       "strict offers branch", "strict never goes back", "branch needs all",
       "silent planner keeps branch", "unreadable is refused",
-      "former branch resumes", "rejected time counts",
+      "former branch resumes", "rejected time counts", "head time counts",
       "give-back is no return", "undone is no return",
       "soa is in version", "former soas count", "lower serial is old",
       "serial only rises", "field raises serial", "only edits are taken",
@@ -212,6 +212,9 @@ FormerBranchResumes == "former branch resumes" \notin Without
 
 \* A shallow clone's commit must be later than all that people went back from.
 RejectedTimeCounts == "rejected time counts" \notin Without
+
+\* A shallow clone's commit does not replace a later head of the same branch.
+HeadTimeCounts == "head time counts" \notin Without
 
 \* Files whose repository cannot be read pass in no zone.
 UnreadableIsRefused == "unreadable is refused" \notin Without

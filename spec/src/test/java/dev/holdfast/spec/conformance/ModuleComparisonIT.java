@@ -96,6 +96,7 @@ class ModuleComparisonIT {
     "Branches_outvoted,         Edit Wait",
     "Branches_wrong_clock,      PushAside ReportPlanner",
     "Branches_shallow,          ForcePush AcceptVersions",
+    "Branches_shallow_return,   RunJob ReportPlanner",
     "Branches_merged,           Merge CheckOut",
     "Branches_limit_far_behind, RunJob",
     "Branches_long,             Merge ForcePush AcceptVersions"

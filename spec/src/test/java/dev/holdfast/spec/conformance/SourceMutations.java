@@ -360,6 +360,14 @@ final class SourceMutations {
             "OfferVersions",
             edit(SOURCE, "rejectedUntil.map(commit.time()::isAfter).orElse(true)", "true")),
         Mutation.in(
+            "Branches_shallow_return",
+            "the time of a later head ignored",
+            "ReportPlanner",
+            edit(
+                "protocol/sources/BranchOrder.java",
+                "state.has(Feature.SHALLOW_BRANCH_HEADS)",
+                "false")),
+        Mutation.in(
             "Branches_naming",
             "the branch changed by one planner",
             "ReportPlanner",

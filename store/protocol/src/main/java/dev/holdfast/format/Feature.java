@@ -301,7 +301,10 @@ public enum Feature {
 
   /// A head is not fully applied if a planner of an earlier release may have retired one of its new
   /// names after the files were compared.
-  OVERTAKING_RETIREMENTS(10);
+  OVERTAKING_RETIREMENTS(10),
+
+  /// A shallow clone's commit does not replace a head of the production branch with a later time.
+  SHALLOW_BRANCH_HEADS(10);
 
   private final int format;
 

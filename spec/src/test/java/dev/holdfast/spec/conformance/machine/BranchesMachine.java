@@ -242,7 +242,9 @@ final class BranchesMachine implements Counterpart<BranchesMachine.World> {
     boolean isOnIdea =
         !isStrict
             && branch.name().equals(IDEA)
-            && repository.contains(repository.idea(), tree.commit());
+            && (areShallow
+                ? tree.commit() == repository.idea()
+                : repository.contains(repository.idea(), tree.commit()));
     boolean isUnreadable = tree.files() == Files.UNREADABLE;
     Offer.OfZone offered =
         new Offer.OfZone(

@@ -50,6 +50,7 @@ final class BranchOrder {
   private final Optional<Offer.BranchCheck> check;
   private final Optional<Branch> branch;
   private final Position position;
+  private final boolean comparesTimesOfHeads;
 
   // An offer has up to 2 000 zones, so the source's lists are searched only once.
   private final boolean isRejected;
@@ -65,6 +66,7 @@ final class BranchOrder {
     this.check = source.flatMap(_ -> offer.branchCheck());
     this.branch = source.flatMap(Source::branch).filter(_ -> check.isPresent());
     this.position = branch.flatMap(Branch::last).map(this::positionTo).orElse(Position.NO_LAST);
+    this.comparesTimesOfHeads = state.has(Feature.SHALLOW_BRANCH_HEADS);
     this.isRejected = checkout.commit().isPresent() && hasRejected(checkout.key());
     this.isLastRejected = hasRejected(branch.map(Branch::lastKey).orElse(""));
     this.isOutdated = isAncestorOfAHead() || isAncestorOfLast();
@@ -94,11 +96,15 @@ final class BranchOrder {
     if (source.orElseThrow().isLaterByTime(own, last)) {
       return Position.LATER;
     }
-    return isOnBranch() && own.time().isBefore(last.time()) ? Position.ANCESTOR : Position.APART;
+    return isOnBranch() && hasEarlierTimeThan(last) ? Position.ANCESTOR : Position.APART;
   }
 
   private boolean hasLaterTimeThan(Commit other) {
     return checkout.commit().orElseThrow().time().isAfter(other.time());
+  }
+
+  private boolean hasEarlierTimeThan(Commit other) {
+    return checkout.commit().orElseThrow().time().isBefore(other.time());
   }
 
   private boolean hasRejected(String key) {
@@ -160,7 +166,7 @@ final class BranchOrder {
   /// Whether the version replaces `head` as a later commit of the branch, even if it does not
   /// descend from that head.
   boolean passes(Offer.OfZone zone, Head head) {
-    if (!isCandidate(zone) || zone.ancestry() == Checkout.Ancestry.BEFORE) {
+    if (!isCandidate(zone) || isBefore(zone, head)) {
       return false;
     }
     return switch (position) {
@@ -168,6 +174,20 @@ final class BranchOrder {
       case SAME -> hasNotReached(head);
       case NO_LAST -> head.version().checkout().commit().filter(this::hasLaterTimeThan).isPresent();
       case ANCESTOR, APART, NOT_COMPARED -> false;
+    };
+  }
+
+  /// A head can be later on the branch than the last commit, if it came while the source had
+  /// another branch. A shallow clone cannot show that, but the times of the commits do.
+  private boolean isBefore(Offer.OfZone zone, Head head) {
+    Checkout other = head.version().checkout();
+    return switch (zone.ancestry()) {
+      case BEFORE -> true;
+      case AFTER, APART -> false;
+      case UNKNOWN ->
+          comparesTimesOfHeads
+              && other.branch().equals(checkout.branch())
+              && other.commit().filter(this::hasEarlierTimeThan).isPresent();
     };
   }
 
