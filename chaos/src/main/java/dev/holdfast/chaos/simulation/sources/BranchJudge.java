@@ -238,12 +238,20 @@ final class BranchJudge {
   void delivered(Snapshot files, List<DomainName> zones) {
     if (isNew(files) || (isNewestUndisputed && newest.equals(Optional.of(files)))) {
       for (DomainName zone : zones) {
-        if (!files.equals(heads.get(zone))) {
+        if (!files.equals(heads.get(zone)) && !staysOnTopOf(files, zone)) {
           throw Property.PROGRESS.broken(
               "a new commit of the production branch is refused", zone, files, heads.get(zone));
         }
       }
     }
+  }
+
+  /// People have deployed an edit of this commit to the zone, and the commit itself to another one.
+  /// That is the same whichever of the two zones was first.
+  private boolean staysOnTopOf(Snapshot files, DomainName zone) {
+    return taken.contains(files)
+        && heads.containsKey(zone)
+        && heads.get(zone).commit().equals(files);
   }
 
   /// A plan has changed the records of a name.

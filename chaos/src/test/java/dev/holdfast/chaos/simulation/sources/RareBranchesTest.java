@@ -235,6 +235,20 @@ public class RareBranchesTest {
     assertThat(live(edited)).isEqualTo(address(1));
   }
 
+  /// The order of seed 128025265.
+  @Test
+  void anAcceptedEditStaysIfItReachesItsZoneBeforeItsCommitReachesAnother() {
+    begin();
+    commit(2);
+    Snapshot edited = red.halfWritten(red.tip(), Layout.SHOP);
+    first.checkOut(edited, Repository.MAIN);
+    operator.accept(edited);
+    first.step();
+    deliver(second);
+
+    assertThat(live(API)).isEqualTo(edited.at(API));
+  }
+
   private void begin() {
     operator.createZones();
     first = agents.addCloneOfMain(red, false);
