@@ -28,12 +28,14 @@ public final class StrictJson {
   /// More than the largest request of the API has.
   private static final int MAX_VALUES = 200_000;
 
+  private final String document;
   private final JsonReader reader;
   private int values;
 
-  private StrictJson(String text) {
-    this.reader = new JsonReader(new StringReader(text));
-    reader.setStrictness(Strictness.STRICT);
+  private StrictJson(String document, Strictness strictness) {
+    this.document = document;
+    this.reader = new JsonReader(new StringReader(document));
+    reader.setStrictness(strictness);
   }
 
   /// @throws io.grpc.StatusRuntimeException if `json` is malformed or has too many values
@@ -52,7 +54,7 @@ public final class StrictJson {
     } catch (CharacterCodingException _) {
       throw invalid("is not UTF-8 at byte " + (octets.position() + 1));
     }
-    new StrictJson(text).document();
+    new StrictJson(text, Strictness.STRICT).document();
     return text;
   }
 
@@ -65,6 +67,10 @@ public final class StrictJson {
     } catch (EOFException _) {
       throw invalid("is not valid JSON: it ends too early," + place());
     } catch (IOException _) {
+      if (reader.getStrictness() == Strictness.STRICT) {
+        // A less strict reader returns half of a surrogate pair, so that the error can name it.
+        new StrictJson(document, Strictness.LEGACY_STRICT).document();
+      }
       throw invalid("is not valid JSON" + place());
     }
   }
