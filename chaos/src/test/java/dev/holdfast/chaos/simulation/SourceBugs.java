@@ -83,6 +83,10 @@ final class SourceBugs {
             "fully applied",
             edit(ORDER, "source.headsLostAt() > offer.base()", "false")),
         ScriptedBugs.of(
+            "noPermissionCoversTheDeletionOfANameOfAnUncertainPlanner",
+            "retirement",
+            edit(LIMIT, "state.has(Feature.UNLISTED_NAMES)", "false")),
+        ScriptedBugs.of(
             "aFirstHeadIsNotFullyAppliedIfAnEarlierPlannerHasRetiredOneOfItsNames",
             "fully applied",
             edit(MOVES, "PlannersWithoutSource.mayHaveRetired(state, offer, move)", "false")),

@@ -304,7 +304,11 @@ public enum Feature {
   OVERTAKING_RETIREMENTS(10),
 
   /// A shallow clone's commit does not replace a head of the production branch with a later time.
-  SHALLOW_BRANCH_HEADS(10);
+  SHALLOW_BRANCH_HEADS(10),
+
+  /// A permission to retire does not cover the manual deletion of a name that a source has planned,
+  /// while the list of a head's names is incomplete.
+  UNLISTED_NAMES(10);
 
   private final int format;
 

@@ -432,6 +432,16 @@ public class RareDeliveriesTest {
         .isEqualTo(HeadProgress.Extent.PARTLY_PLANNED);
   }
 
+  /// The order of seed 128033943.
+  @Test
+  public void noPermissionCoversTheDeletionOfANameOfAnUncertainPlanner() {
+    publishMail2WhileUncertain();
+
+    operator.delete(RED.name("mail2"));
+
+    assertThat(live("mail2")).isEqualTo(address(1));
+  }
+
   /// The order of seed 120000514. The offer has no names, because the planner has read a head.
   @Test
   public void anOfferFromBeforeARestoreDoesNotBeginTheHeadThatTheRestoreHasTakenAway() {
@@ -514,17 +524,7 @@ public class RareDeliveriesTest {
 
   @Test
   void aNameStaysThatOnlyAnUncertainPlannerHasOffered() {
-    begin(Team.Order.NUMBERS, 1);
-    Machine machine = agents.machines.getFirst();
-    red.commit(files -> {
-      Stream.of("n1", "n2", "n3", "o1", "o2").map(RED::name).forEach(files::remove);
-      RED.swapWildcard(files);
-      files.put(RED.name("mail2"), address(1));
-    });
-    machine.pull();
-    machine.restart(true);
-    agents.rest();
-    assertThat(machine.isUncertain()).isTrue();
+    Machine machine = publishMail2WhileUncertain();
 
     red.commit(files -> {
       files.clear();
@@ -538,6 +538,21 @@ public class RareDeliveriesTest {
     assertThat(machine.isUncertain()).isFalse();
     assertThat(live("mail2")).isEqualTo(address(1));
     assertThat(world.counts()).containsKey(Situation.LEFT_WHILE_UNCERTAIN);
+  }
+
+  private Machine publishMail2WhileUncertain() {
+    begin(Team.Order.NUMBERS, 1);
+    Machine machine = agents.machines.getFirst();
+    red.commit(files -> {
+      Stream.of("n1", "n2", "n3", "o1", "o2").map(RED::name).forEach(files::remove);
+      RED.swapWildcard(files);
+      files.put(RED.name("mail2"), address(1));
+    });
+    machine.pull();
+    machine.restart(true);
+    agents.rest();
+    assertThat(machine.isUncertain()).isTrue();
+    return machine;
   }
 
   private Repository repository(Layout layout, Team.Order order, String source) {

@@ -8,7 +8,9 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Reference;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -57,7 +59,8 @@ final class RetirementLimit {
                 if (isTarget(update, draft.zones())
                     || (isOfOrphans && isTargetOfParent(update, draft.zones()))) {
                   refusals.add(new Refusal.StillATarget(update.owner()));
-                } else if (state.sources().haveOnItsSide(update.before(), state.zones())) {
+                } else if (state.sources().haveOnItsSide(update.before(), state.zones())
+                    || (!isOfOrphans && mayBeUnlisted(update.before()))) {
                   refusals.add(new Refusal.StillInFiles(update.owner()));
                 } else if (isOfOrphans
                     && state.has(Feature.SOURCES)
@@ -102,6 +105,14 @@ final class RetirementLimit {
     return lifted.contains(update.owner())
         ? permissionFor(update).map(Retirement::suffix)
         : Optional.empty();
+  }
+
+  /// A planner whose source is not certain publishes names without adding them to its head.
+  private boolean mayBeUnlisted(NameState name) {
+    return state.has(Feature.UNLISTED_NAMES)
+        && name.provenance().files().hasSource()
+        && state.sources().onSideOf(name, state.zones()).stream()
+            .anyMatch(it -> it.extent() == Extent.NAMES_MISSING && !it.hasOrHad(name.owner()));
   }
 
   /// Empty unless the update takes the name's last answer, or retires an orphan on a parent's side,
