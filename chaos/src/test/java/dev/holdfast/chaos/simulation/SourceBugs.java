@@ -87,6 +87,10 @@ final class SourceBugs {
             "retirement",
             edit(LIMIT, "state.has(Feature.UNLISTED_NAMES)", "false")),
         ScriptedBugs.of(
+            "aFirstHeadIsNotFullyAppliedAfterAnAbortThatItsPlannerHasNotSeen",
+            "fully applied",
+            edit(MOVES, "state.has(Feature.UNDO_BEFORE_FIRST_HEAD)", "false")),
+        ScriptedBugs.of(
             "aFirstHeadIsNotFullyAppliedIfAnEarlierPlannerHasRetiredOneOfItsNames",
             "fully applied",
             edit(MOVES, "PlannersWithoutSource.mayHaveRetired(state, offer, move)", "false")),

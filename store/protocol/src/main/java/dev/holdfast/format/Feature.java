@@ -308,7 +308,11 @@ public enum Feature {
 
   /// A permission to retire does not cover the manual deletion of a name that a source has planned,
   /// while the list of a head's names is incomplete.
-  UNLISTED_NAMES(10);
+  UNLISTED_NAMES(10),
+
+  /// The first head of a zone is not fully applied if a rollback or an abort has restored one of
+  /// its names after the files were compared.
+  UNDO_BEFORE_FIRST_HEAD(10);
 
   private final int format;
 

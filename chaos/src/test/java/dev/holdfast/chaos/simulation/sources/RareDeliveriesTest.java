@@ -17,6 +17,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.source.HeadProgress;
 import java.time.Duration;
 import java.time.Instant;
@@ -440,6 +441,29 @@ public class RareDeliveriesTest {
     operator.delete(RED.name("mail2"));
 
     assertThat(live("mail2")).isEqualTo(address(1));
+  }
+
+  /// The order of seed 129008605.
+  @Test
+  public void aFirstHeadIsNotFullyAppliedAfterAnAbortThatItsPlannerHasNotSeen() {
+    operator.createZones();
+    red = repository(RED, GIT, "red");
+    Machine machine = agents.addMachine(red, true);
+    agents.rest();
+    operator.setStages();
+    commit("n1", 2);
+    deliver(0);
+    agents.rest();
+    machine.upgrade();
+    pauseBeforeWrite(2);
+    operator.moveRollOut(GateAnswer.Verdict.FAILED);
+    operator.moveRollOut(GateAnswer.Verdict.PASSED);
+    assertThat(live("n1")).isEqualTo(address(1));
+
+    machine.caller().resume();
+    agents.rest();
+
+    assertThat(live("n1")).isEqualTo(address(2));
   }
 
   /// The order of seed 120000514. The offer has no names, because the planner has read a head.

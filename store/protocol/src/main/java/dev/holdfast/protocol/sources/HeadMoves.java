@@ -435,7 +435,20 @@ public final class HeadMoves {
         && move.added().stream().map(lookup::at).anyMatch(this::isEditedByOtherSource)) {
       next = next.markedDirty(change);
     }
+    if (state.has(Feature.UNDO_BEFORE_FIRST_HEAD)
+        && headOf(state.sources(), stored.zone()).isEmpty()
+        && move.added().stream().map(lookup::at).anyMatch(this::isRestoredAfterComparison)) {
+      next = next.markedDirty(change);
+    }
     return planned.isEmpty() ? next : next.stopped(change.at());
+  }
+
+  /// Without a head, [HeadLiveness] had nothing to put in doubt when that happened.
+  private boolean isRestoredAfterComparison(NameState name) {
+    return name.endpoint()
+        .map(it -> it.lastEdit().change())
+        .filter(it -> it.isUndo() && it.revision() > offer.base())
+        .isPresent();
   }
 
   /// Whether the name was edited after the planner had compared it, while another source had it.
