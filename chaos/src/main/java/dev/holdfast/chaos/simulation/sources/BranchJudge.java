@@ -44,8 +44,8 @@ final class BranchJudge {
   /// The versions that have been a head in any zone.
   private final Set<Snapshot> taken = new HashSet<>();
 
-  /// The commits of `main` that people have gone back from.
-  private final Set<Snapshot> abandoned = new HashSet<>();
+  /// The commits of `main` that people have gone back from, each with the last push before that.
+  private final Map<Snapshot, Integer> abandoned = new HashMap<>();
 
   private final Set<String> strictCallers = new HashSet<>();
 
@@ -184,7 +184,13 @@ final class BranchJudge {
   }
 
   private boolean isOutdated(Snapshot commit) {
-    return isNewestBinding && (isSuperseded(commit) || abandoned.contains(commit));
+    return isNewestBinding && (isSuperseded(commit) || isAbandoned(commit));
+  }
+
+  /// A later force push to the commit asks for it again, as in `Branches.tla`.
+  private boolean isAbandoned(Snapshot commit) {
+    return abandoned.containsKey(commit)
+        && commit.repository.find(abandoned.get(commit) + 1, commit::equals).isEmpty();
   }
 
   /// Whether the store has taken a later commit of `main` in any zone, and this zone neither has
@@ -214,7 +220,9 @@ final class BranchJudge {
                     || (isOutdated(files) && !catchesUp)
                     || (!isNewestBinding && !heads.containsValue(newest.orElseThrow()))));
     if (files.isCleanOn(Repository.MAIN) && replacesNewest) {
-      newest.ifPresent(it -> it.history().forEach(abandoned::add));
+      newest.stream()
+          .flatMap(Snapshot::history)
+          .forEach(it -> abandoned.put(it, files.repository.lastPosition()));
       files.history().forEach(abandoned::remove);
       newest = Optional.of(files);
       isNewestBinding = isMainProduction();
