@@ -84,6 +84,17 @@ final class Client implements StoreCalls {
 
   @Override
   public State read() {
+    return saw(readConfirmed());
+  }
+
+  /// With wrong clocks, the store's time can be behind the right one.
+  @Override
+  public State readAtStoreTime() {
+    Answer.Seen seen = readConfirmed();
+    return saw(seen).at(seen.now());
+  }
+
+  private Answer.Seen readConfirmed() {
     long acknowledged = environment.witness().acknowledged();
     Answer answer =
         ask(
@@ -93,7 +104,7 @@ final class Client implements StoreCalls {
                 environment.witness().read(confirmed, acknowledged);
               }
             });
-    return saw((Answer.Seen) answer);
+    return (Answer.Seen) answer;
   }
 
   /// Reads from one node, but never an older state than this client has seen.

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The store of a planner, on top of the simulated store.
@@ -57,8 +58,12 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   }
 
   private State read() {
+    return read(client::read);
+  }
+
+  private State read(Supplier<State> call) {
     beforeCall.run();
-    State state = client.read();
+    State state = call.get();
     storesSources = state.has(Feature.SOURCES);
     return state;
   }
@@ -143,7 +148,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
 
   @Override
   public List<VersionComparison> judge(Offer offer) {
-    State state = read().at(client.now());
+    State state = read(client::readAtStoreTime);
     return offer.zones().stream()
         .map(zone -> VersionOrder.judge(state, name, withKey(offer), zone))
         .toList();

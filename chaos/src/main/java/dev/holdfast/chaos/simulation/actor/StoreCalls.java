@@ -11,6 +11,11 @@ public interface StoreCalls {
   /// A linearizable read.
   State read();
 
+  /// Like [#read], with the clock advanced to the store's time, as a node does for a preview.
+  default State readAtStoreTime() {
+    return read().at(now());
+  }
+
   /// Applies a command; a rule may refuse it.
   Reply call(Command command, String reason);
 

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.cluster;
 
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.State;
+import java.time.Instant;
 import java.util.OptionalInt;
 
 /// A node's response to a [Call].
@@ -15,7 +16,8 @@ public sealed interface Answer {
   /// The result of a read.
   ///
   /// @param index of the log entry up to which the state is complete
-  record Seen(long index, State state) implements Answer {}
+  /// @param now the store's time at the node that has answered
+  record Seen(long index, State state, Instant now) implements Answer {}
 
   /// This node does not lead; nothing changed.
   ///

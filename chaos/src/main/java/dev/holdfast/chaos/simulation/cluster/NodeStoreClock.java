@@ -44,6 +44,10 @@ final class NodeStoreClock {
     store.reached(stateClock);
   }
 
+  Instant now() {
+    return store.now();
+  }
+
   /// The stamp of a log entry that this node proposes.
   Instant stamp() {
     Instant stamp = store.stamp(() -> {});

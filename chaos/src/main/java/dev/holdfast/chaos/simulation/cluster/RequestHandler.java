@@ -60,7 +60,7 @@ final class RequestHandler {
         boolean reached = member.state().revision() >= local.minRevision();
         caller.accept(
             reached
-                ? new Answer.Seen(member.applied(), member.state())
+                ? new Answer.Seen(member.applied(), member.state(), member.time().now())
                 : new Answer.NotHere(member.consensus().leader()));
       }
     }
@@ -188,7 +188,7 @@ final class RequestHandler {
     }
     for (Reading reading : ready) {
       member.tally(CoverageGoal.READ_CONFIRMED);
-      reading.caller.accept(new Answer.Seen(member.applied(), member.state()));
+      reading.caller.accept(new Answer.Seen(member.applied(), member.state(), member.time().now()));
     }
   }
 }
