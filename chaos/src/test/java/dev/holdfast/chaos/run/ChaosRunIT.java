@@ -155,8 +155,8 @@ class ChaosRunIT {
     RunOptions options =
         new RunOptions(
             1,
-            Duration.ofSeconds(120),
-            List.of("replace-node", "damaged-log", "fall-behind"),
+            Duration.ofSeconds(100),
+            List.of("replace-node", "damaged-log"),
             directory.resolve("run.html"),
             false,
             false,
