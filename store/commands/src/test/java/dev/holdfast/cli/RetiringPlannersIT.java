@@ -132,7 +132,8 @@ class RetiringPlannersIT {
     done("records", "put", "job." + zone, "5", "A", "192.0.2.9");
     awaitAddress("job", "192.0.2.9");
 
-    assertThat(run("records", "delete", "www." + zone).err()).contains("is in the plan files");
+    assertThat(run("records", "delete", "www." + zone).err())
+        .contains("is not known to have left the plan files");
     assertThat(deleteByUpdate("api")).isEqualTo(Rcode.REFUSED);
     assertThat(deleteByUpdate("job")).isEqualTo(Rcode.NOERROR);
     awaitAddress("job", "");

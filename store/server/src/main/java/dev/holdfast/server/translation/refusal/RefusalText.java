@@ -224,9 +224,9 @@ public final class RefusalText {
               .then("Change or delete the records that point to it first");
       case Refusal.StillInFiles it ->
           text(
-                  "%s is in the plan files, so the permission to retire names does not cover it",
+                  "%s is not known to have left the plan files, so the permission to retire names does not cover it",
                   it.name())
-              .then("Remove it from the files");
+              .then("Remove it from the files, or run 'holdfast drift' to check their planners");
       case Refusal.StillATarget it ->
           text("%s is the target of a live alias, or a name server of its zone", it.name())
               .then("Change or delete the records that lead to it first");
