@@ -20,6 +20,11 @@ final class ScriptedBugs {
   private static final String JUDGES = SIMULATION + "protections/";
   private static final Edit NO_EXCUSE_BESIDE_LAST_RESORT =
       edit(JUDGES + "FailOverJudge.java", "|| !hasLastResort", "|| true");
+  private static final Edit ONE_COMMAND_FOR_ALL_RULES =
+      edit(
+          REFUSAL + "NeededOverrides.java",
+          "String.join(\",\", rules)",
+          "\"max-removal,never-empty,velocity\"");
 
   private ScriptedBugs() {}
 
@@ -64,7 +69,11 @@ final class ScriptedBugs {
         of(
             "theCommandForADeletionDoesNotAllowTheDeletionOfAnotherName",
             "AssertionError",
-            edit(REFUSAL + "NeededOverrides.java", "|| rules.contains(NeverEmpty.RULE)", "")));
+            ONE_COMMAND_FOR_ALL_RULES),
+        of(
+            "theCommandForAnEditLiftsNoGuardThatRefusesOnlyAnotherEdit",
+            "AssertionError",
+            ONE_COMMAND_FOR_ALL_RULES));
   }
 
   private static List<Mutation> ofLeavingNames() {

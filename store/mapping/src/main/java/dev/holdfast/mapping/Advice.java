@@ -52,14 +52,13 @@ public final class Advice {
     return new Advice(template);
   }
 
-  /// The next step that `entries` share. `RULES` and `NAMES` stand for the override that they need
-  /// together, and the other placeholders for the name, plan, planner and source of the first.
+  /// The next step that `entries` share. `NAMES` stands for the names of the override that they
+  /// need, and the other placeholders for the name, plan, planner and source of the first entry.
   public static String forDrift(List<DriftEntry> entries) {
     DriftEntry entry = entries.getFirst();
     NeededOverride needed =
         OverrideAdvice.union(entries.stream().map(DriftEntry::getNeededOverride).toList());
     return of(entry.getNextStep())
-        .with("RULES", String.join(",", needed.getRulesList()))
         .with(
             "NAMES",
             nameList(needed.getEndpointsList().stream().limit(Limits.NAMES_PER_CALL).toList()))

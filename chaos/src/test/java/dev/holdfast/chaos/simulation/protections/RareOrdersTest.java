@@ -178,6 +178,28 @@ public class RareOrdersTest {
   }
 
   @Test
+  public void theCommandForAnEditLiftsNoGuardThatRefusesOnlyAnotherEdit() {
+    Script run = new Script(1);
+    run.write("n1 n3", fixed(7));
+    run.agents.rest();
+    run.guardRemovals();
+    run.write("n1 n3", fixed(3));
+    run.write("n2", Stated.Fixed.of(60, site(2, 2)));
+    run.agents.rest();
+    PrintedCommands printed = new PrintedCommands(run.world, run.store, run.judges, run.operator);
+
+    assertThat(printed.steps())
+        .map(Advice::forDrift)
+        .satisfiesExactly(
+            step -> assertThat(step).contains("max-removal --at n1.shop.test.,n3.shop.test. "),
+            step -> assertThat(step).contains("max-removal,velocity --at n2.shop.test. "));
+
+    printed.steps().forEach(printed::run);
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
   public void aRollOutLastsWhileAnEarlierPlanOfItsFilesWaits() {
     Script run = new Script(1);
     Stated.Fixed text = Stated.Fixed.of(60, List.of("\"v1\""));

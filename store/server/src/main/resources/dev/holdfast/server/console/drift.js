@@ -127,9 +127,8 @@ const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) => [
 
 // One override serves all entries with this step. Commas separate its names, so a comma within a name is written as its DNS escape.
 function withOverride(step = '', entries) {
-  const all = field => [...new Set(entries.flatMap(entry => entry.neededOverride?.[field] || []))].sort();
-  const names = all('endpoints').map(name => name.replaceAll(',', '\\044'));
-  return step.replace('--rule RULES', () => command`--rule ${all('rules').join(',')}`).replace('--at NAMES', () => command`--at ${names.join(',')}`);
+  const names = [...new Set(entries.flatMap(entry => entry.neededOverride?.endpoints || []))].sort().map(name => name.replaceAll(',', '\\044'));
+  return step.replace('--at NAMES', () => command`--at ${names.join(',')}`);
 }
 
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {

@@ -75,17 +75,14 @@ public final class NeededOverrides {
     return of(refusal, shown).map(needed -> advice(refusal, needed, generation, state));
   }
 
-  /// As [#adviceForPlan], for a row of a list. The command has the placeholders `RULES` and
-  /// `NAMES`, so that the list can print it once for many rows. It then lifts the guards of each
-  /// row at the names of all. That must never leave a name without a working address, so a command
-  /// for `dead-answer` or `never-empty` names its rules, and serves only rows with the same ones.
+  /// As [#adviceForPlan], for a row of a list. The command has the placeholder `NAMES`, so that the
+  /// list can print it once for all rows that need the same rules. Rows with other rules get
+  /// another command, because an override lifts each of its rules at each of its names.
   ///
   /// @param rules all that the row needs
   public static String adviceForRow(
       Refusal refusal, List<String> rules, long generation, State state) {
-    boolean isApart = refusal instanceof Refusal.DeadAnswer || rules.contains(NeverEmpty.RULE);
-    NeededOverride needed =
-        OverrideAdvice.needed(isApart ? String.join(",", rules) : "RULES", "NAMES");
+    NeededOverride needed = OverrideAdvice.needed(String.join(",", rules), "NAMES");
     return advice(refusal, needed, generation, state);
   }
 
