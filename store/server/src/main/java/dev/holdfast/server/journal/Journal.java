@@ -300,7 +300,8 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /// Lets the journal's thread run [JournalWriter#insert], and waits for the result.
+  /// Lets the journal's thread run [JournalWriter#insert], and waits for the result. The caller may
+  /// delete the files of `copy` afterwards, even if it was interrupted.
   boolean insert(StagedSegment copy) throws IOException, InterruptedException {
     Insert insert = new Insert(copy, new CompletableFuture<>());
     inserts.add(insert);
@@ -309,6 +310,11 @@ public final class Journal implements AutoCloseable {
       return insert.result().get();
     } catch (ExecutionException failed) {
       throw new IOException(failed.getCause().getMessage(), failed);
+    } catch (InterruptedException interrupted) {
+      if (!inserts.remove(insert)) {
+        var _ = insert.result().exceptionally(_ -> false).join();
+      }
+      throw interrupted;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.holdfast.server.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonParser;
@@ -410,6 +411,38 @@ class JournalTest {
     assertThat(copy(journal)).isEmpty();
     assertThat(read(about("a")))
         .containsExactly("1-1 CAUSE_SNAPSHOT", "2", "4", "5", "6", "7", "8");
+  }
+
+  @Test
+  void aCopyThatIsStoppedWhileItsSegmentWaitsCausesNoLoss() {
+    put("a", 1);
+    put("a", 2);
+    try (Journal old = open("old")) {
+      join(old, log);
+      old.awaitWritten(state.audit().last());
+      becomeNewNode();
+      journal.awaitWritten(state.audit().last());
+      JournalReader.Member stopping =
+          request -> {
+            ReadJournalResponse page = others.getFirst().read(request);
+            Thread.currentThread().interrupt();
+            return page;
+          };
+      List<JournalCopy.Peer> peers = List.of(new JournalCopy.Peer("n0", stopping));
+      JournalCopy copy = new JournalCopy(journal, () -> Optional.of(peers), () -> state.audit());
+      CompletableFuture<Long> space = new CompletableFuture<>();
+      spareBytes = space::join;
+
+      try {
+        await().atMost(TestTimeouts.WAIT).until(() -> space.getNumberOfDependents() == 2);
+        assertThatThrownBy(copy::attempt).isInstanceOf(InterruptedException.class);
+      } finally {
+        space.complete(1L << 40);
+      }
+      journal.close();
+    }
+
+    assertThat(journal.losses()).isZero();
   }
 
   @Test
