@@ -65,7 +65,7 @@ public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
   @Override
   public void streamAudit(
       StreamAuditRequest request, StreamObserver<StreamAuditResponse> observer) {
-    ReadState moment = reads.at(request.getRead());
+    ReadState moment = reads.evenWithoutData(request.getRead());
     boolean upToDate = request.getRead().getConsistency() != Consistency.CONSISTENCY_LOCAL;
     AuditStart beginning = AuditStart.of(request, moment.state().audit(), upToDate);
     StreamAuditResponse first =
@@ -106,7 +106,7 @@ public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
   @Override
   public void readJournal(
       ReadJournalRequest request, StreamObserver<ReadJournalResponse> observer) {
-    ReadState moment = reads.at(request.getRead());
+    ReadState moment = reads.evenWithoutData(request.getRead());
     boolean upToDate = request.getRead().getConsistency() != Consistency.CONSISTENCY_LOCAL;
     ReadJournalRequest checked =
         AuditRequests.checked(

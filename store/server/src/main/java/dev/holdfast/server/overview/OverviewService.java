@@ -88,7 +88,7 @@ public final class OverviewService extends OverviewServiceGrpc.OverviewServiceIm
     MemberReports members =
         node.memberReports().get().with(cluster.status(StatusRequest.getDefaultInstance()));
     certificates.join();
-    ReadState moment = reads.at(LOCAL);
+    ReadState moment = reads.evenWithoutData(LOCAL);
     observer.onNext(
         Overview.of(
                 viewer(moment),

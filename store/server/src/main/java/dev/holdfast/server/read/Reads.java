@@ -33,7 +33,8 @@ import java.util.function.Supplier;
 
 /// Finds the state from which a read may be answered. For a linearizable read, the leader first
 /// confirms that the state is up to date. A local read only waits for the revision that it asks
-/// for.
+/// for, unless the node has no data. A node that has just joined would otherwise report that no
+/// name exists.
 public final class Reads {
 
   /// How often a read that waits for a revision checks the state again. Installing a snapshot
@@ -66,10 +67,14 @@ public final class Reads {
             replica.clock().now());
       }
       case CONSISTENCY_LOCAL -> {
-        // Read before the state, so the state is at least as new.
-        Duration age = replica.standing().sinceLeader();
-        yield ReadState.local(
-            awaitRevision(options.getMinRevision(), timeout), replica.clock().now(), age);
+        ReadState found = local(options, timeout);
+        if (found.state().revision() > 0) {
+          yield found;
+        }
+        if (!isConfirmedSoon(timeout)) {
+          throw withoutData();
+        }
+        yield local(options, timeout);
       }
       case UNRECOGNIZED ->
           throw Field.of("read.consistency")
@@ -77,21 +82,50 @@ public final class Reads {
     };
   }
 
-  /// Like [#at], but a request that names no consistency gets a local read if no leader confirms
-  /// the state soon.
+  /// Like [#at], for a call that reports on this node itself, and so is also of use while the node
+  /// has no data.
+  public ReadState evenWithoutData(ReadOptions options) {
+    return options.getConsistency() == Consistency.CONSISTENCY_LOCAL
+        ? local(options, WaitLimit.ofThisCall())
+        : at(options);
+  }
+
+  /// Like [#evenWithoutData], but a request that names no consistency gets a local read if no
+  /// leader confirms the state soon.
   public ReadState confirmedIfPossible(ReadOptions options) {
     if (options.getConsistency() != Consistency.CONSISTENCY_UNSPECIFIED) {
-      return at(options);
+      return evenWithoutData(options);
     }
     WaitLimit timeout = WaitLimit.ofThisCall();
+    return isConfirmedSoon(timeout)
+        ? ReadState.confirmed(
+            awaitRevision(options.getMinRevision(), timeout), replica.clock().now())
+        : local(options, WaitLimit.ofThisCall());
+  }
+
+  private ReadState local(ReadOptions options, WaitLimit timeout) {
+    // Read before the state, so the state is at least as new.
+    Duration age = replica.standing().sinceLeader();
+    return ReadState.local(
+        awaitRevision(options.getMinRevision(), timeout), replica.clock().now(), age);
+  }
+
+  private boolean isConfirmedSoon(WaitLimit timeout) {
     Duration wait = shorter(LeaderConfirmation.TIMEOUT, timeout.left().dividedBy(2));
     try {
       new WaitLimit(Deadline.after(wait.toNanos(), TimeUnit.NANOSECONDS), false).await(upToDate());
+      return true;
     } catch (TimeoutException | ExecutionException _) {
-      return at(options.toBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL).build());
+      return false;
     }
-    return ReadState.confirmed(
-        awaitRevision(options.getMinRevision(), timeout), replica.clock().now());
+  }
+
+  private StatusRuntimeException withoutData() {
+    return new Failure.Unavailable(
+            "Node %s has no data, and cannot confirm that the store is empty; ask another node, or try again when it has caught up"
+                .formatted(replica.standing().node()),
+            RETRY_AFTER)
+        .toException();
   }
 
   /// Confirms a linearizable read for another node, and returns the log index that it must have
