@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 ///    before the newest one that the store has taken, a commit that people have gone back from, or
 ///    the commit on top of which people have deployed the head.
 /// 3. At rest, no running planner has a new commit of the production branch that is not the head. A
-///    job with such a commit is not refused.
+///    job with such a commit is not refused. With shallow clones, this holds only for a commit that
+///    is later than every head that people have gone back from.
 ///
 /// The production branch is `main`, until a planner starts or switches, all reporting planners are
 /// then on one other branch, and no silent planner was last seen on `main`. People return to `main`
@@ -46,6 +47,9 @@ final class BranchJudge {
 
   /// The commits of `main` that people have gone back from, each with the last push before that.
   private final Map<Snapshot, Integer> abandoned = new HashMap<>();
+
+  /// The heads that an operator or all planners have left for a version that does not contain them.
+  private final Set<Snapshot> goneBackFrom = new HashSet<>();
 
   private final Set<String> strictCallers = new HashSet<>();
 
@@ -110,7 +114,13 @@ final class BranchJudge {
       return;
     }
     boolean catchesUp = head != null && catchesUp(files, head);
-    if (!ledger.accepted().contains(new Ledger.Version(files, zone))) {
+    boolean isAccepted = ledger.accepted().contains(new Ledger.Version(files, zone));
+    if (head != null
+        && !files.contains(head.commit())
+        && (isAccepted || head.contains(files.commit()))) {
+      goneBackFrom.add(head.commit());
+    }
+    if (!isAccepted) {
       judgeBranch(caller, files, zone);
       if (!catchesUp) {
         judgeOrder(caller, files, Optional.ofNullable(head), zone);
@@ -246,12 +256,20 @@ final class BranchJudge {
   void delivered(Snapshot files, List<DomainName> zones) {
     if (isNew(files) || (isNewestUndisputed && newest.equals(Optional.of(files)))) {
       for (DomainName zone : zones) {
-        if (!files.equals(heads.get(zone)) && !staysOnTopOf(files, zone)) {
+        if (!files.equals(heads.get(zone))
+            && !staysOnTopOf(files, zone)
+            && !world.exempts(Situation.OLDER_THAN_ABANDONED_HEAD, mayBeAbandoned(files))) {
           throw Property.PROGRESS.broken(
               "a new commit of the production branch is refused", zone, files, heads.get(zone));
         }
       }
     }
+  }
+
+  /// A shallow clone cannot show that a later head did not descend from this commit.
+  private boolean mayBeAbandoned(Snapshot files) {
+    return files.team().order() == Team.Order.SHALLOW_GIT
+        && goneBackFrom.stream().anyMatch(it -> it.number > files.number);
   }
 
   /// People have deployed an edit of this commit to the zone, and the commit itself to another one.

@@ -59,6 +59,9 @@ public enum Situation implements Counted {
   NEWER_FILES_WAIT(
       "newer files that were not the head at rest",
       "They are unversioned, do not descend from the head, or people have gone back from them."),
+  OLDER_THAN_ABANDONED_HEAD(
+      "new commits of the production branch that waited after people had gone back from a later head",
+      "Shallow clones cannot show that people have not gone back from that commit too."),
   OUTDATED_IN_OTHER_ZONE(
       "newer files that waited because the head of another zone descends from them",
       "An outdated commit is behind in every zone."),

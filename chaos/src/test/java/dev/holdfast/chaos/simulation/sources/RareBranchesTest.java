@@ -249,6 +249,30 @@ public class RareBranchesTest {
     assertThat(live(API)).isEqualTo(edited.at(API));
   }
 
+  /// The order of seed 131004265.
+  @Test
+  void aShallowCommitFromBeforeAnAbandonedHeadWaitsForTheNextOne() {
+    Repository shallow =
+        new Repository(new Team(RED, Team.Order.SHALLOW_GIT, "red"), world, random);
+    operator.createZones();
+    first = agents.addCloneOfMain(shallow, false);
+    second = agents.addCloneOfMain(shallow, false);
+    agents.rest();
+    Snapshot start = shallow.tip();
+    shallow.commit(files -> files.put(API, address(2)));
+    agents.job(shallow.commitAside(start, "idea")).step();
+    operator.accept(start);
+    agents.rest();
+
+    deliver(second);
+
+    assertThat(live(API)).isEqualTo(address(1));
+    assertThat(world.counts()).containsKey(Situation.OLDER_THAN_ABANDONED_HEAD);
+    shallow.commit(files -> files.put(API, address(3)));
+    deliver(second);
+    assertThat(live(API)).isEqualTo(address(3));
+  }
+
   private void begin() {
     operator.createZones();
     first = agents.addCloneOfMain(red, false);

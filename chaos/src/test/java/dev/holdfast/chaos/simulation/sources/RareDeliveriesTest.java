@@ -35,12 +35,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// each script with the bug that it must find.
 @ExtendWith(QuietAgents.class)
 public class RareDeliveriesTest {
-  /// The exemptions that few random runs use. Each has a script at the end of this class, and no
-  /// bug belongs to those scripts.
+  /// The exemptions that few random runs use. Each has a script at the end of this class or of
+  /// [RareBranchesTest], and no bug belongs to those scripts.
   public static final Set<Situation> EXEMPTIONS =
       Set.of(
           Situation.BACK_TO_DROPPED,
           Situation.BACK_AFTER_EARLIER_PLANNER,
+          Situation.OLDER_THAN_ABANDONED_HEAD,
           Situation.OUTDATED_IN_OTHER_ZONE,
           Situation.RETIRED_BY_VOTES,
           Situation.LEFT_WHILE_UNCERTAIN);
