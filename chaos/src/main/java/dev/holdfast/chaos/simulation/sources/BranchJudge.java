@@ -204,10 +204,12 @@ final class BranchJudge {
   }
 
   /// Whether the store has taken a later commit of `main` in any zone, and this zone neither has
-  /// the commit as its head nor waits for it by an operator's order.
+  /// the commit as its head, nor [catches up][#catchesUp] with it, nor waits for it by an
+  /// operator's order.
   boolean isSuperseded(Snapshot commit, DomainName zone) {
     return isSuperseded(commit)
         && !commit.equals(heads.get(zone))
+        && !(heads.containsKey(zone) && catchesUp(commit, heads.get(zone)))
         && !ledger.accepted().contains(new Ledger.Version(commit, zone));
   }
 

@@ -252,14 +252,9 @@ public class RareBranchesTest {
   /// The order of seed 131004265.
   @Test
   void aShallowCommitFromBeforeAnAbandonedHeadWaitsForTheNextOne() {
-    Repository shallow =
-        new Repository(new Team(RED, Team.Order.SHALLOW_GIT, "red"), world, random);
-    operator.createZones();
-    first = agents.addCloneOfMain(shallow, false);
-    second = agents.addCloneOfMain(shallow, false);
-    agents.rest();
+    Repository shallow = beginShallow();
     Snapshot start = shallow.tip();
-    shallow.commit(files -> files.put(API, address(2)));
+    commit(shallow, 2);
     agents.job(shallow.commitAside(start, "idea")).step();
     operator.accept(start);
     agents.rest();
@@ -268,16 +263,43 @@ public class RareBranchesTest {
 
     assertThat(live(API)).isEqualTo(address(1));
     assertThat(world.counts()).containsKey(Situation.OLDER_THAN_ABANDONED_HEAD);
-    shallow.commit(files -> files.put(API, address(3)));
+    commit(shallow, 3);
     deliver(second);
     assertThat(live(API)).isEqualTo(address(3));
   }
 
-  private void begin() {
-    operator.createZones();
-    first = agents.addCloneOfMain(red, false);
-    second = agents.addCloneOfMain(red, false);
+  /// The order of seed 131014675. The planner's clone is shallow, and the job's clone is a full one
+  /// that lacks the later commit.
+  @Test
+  void aJobWithoutSourceMayAdvanceAZoneThatLagsToACommitThatTheStoreHasNeverHad() {
+    Repository shallow = beginShallow();
+    commit(shallow, 2);
+    Snapshot skipped = shallow.tip();
+    commit(shallow, 3);
+    second.checkOut(shallow.halfWritten(shallow.tip(), Layout.SHOP), Repository.MAIN);
     agents.rest();
+    BranchJudge judge = judges.branches().orElseThrow();
+
+    assertThat(judge.isSuperseded(skipped, Layout.SHOP)).isFalse();
+    assertThat(JobWithoutSource.refuses(store.state(), skipped, Layout.SHOP)).isFalse();
+    assertThat(judge.isSuperseded(skipped, Layout.BRAND)).isTrue();
+    assertThat(JobWithoutSource.refuses(store.state(), skipped, Layout.BRAND)).isTrue();
+  }
+
+  private void begin() {
+    begin(red);
+  }
+
+  private Repository beginShallow() {
+    return begin(new Repository(new Team(RED, Team.Order.SHALLOW_GIT, "red"), world, random));
+  }
+
+  private Repository begin(Repository repository) {
+    operator.createZones();
+    first = agents.addCloneOfMain(repository, false);
+    second = agents.addCloneOfMain(repository, false);
+    agents.rest();
+    return repository;
   }
 
   private Snapshot deployLabThroughFirst() {
@@ -300,7 +322,11 @@ public class RareBranchesTest {
   }
 
   private void commit(int address) {
-    red.commit(files -> files.put(API, address(address)));
+    commit(red, address);
+  }
+
+  private void commit(Repository repository, int address) {
+    repository.commit(files -> files.put(API, address(address)));
   }
 
   private void deliver(Machine machine) {
