@@ -97,7 +97,7 @@ final class NameJudge {
     for (DomainName owner :
         Stream.concat(layout.lasting.stream(), layout.belowWildcard.stream()).toList()) {
       if (losesAddress(before, after, owner)
-          && !world.exempts(Situation.RETIRED_BY_VOTES, command instanceof Command.ReportOrphans)
+          && !world.exempts(Situation.RETIRED_BY_VOTES, isByVotes(command, layout, owner))
           && !world.exempts(
               Situation.HIDDEN_BY_NEW_NAME,
               !(command instanceof Command.Retire)
@@ -117,6 +117,17 @@ final class NameJudge {
             "a live record loses its target", pointer, Layout.text(record));
       }
     }
+  }
+
+  /// The votes of earlier planners also become the first marks of their team's source. They include
+  /// the names of another team only if the store had no report of that team.
+  private boolean isByVotes(Command command, Layout layout, DomainName owner) {
+    return command instanceof Command.ReportOrphans
+        || (command instanceof Command.Retire
+            && listedAlone.entrySet().stream()
+                .filter(it -> !it.getKey().layout().equals(layout))
+                .anyMatch(
+                    it -> it.getValue().contains(owner) || it.getValue().contains(layout.wildcard)));
   }
 
   /// Whether a stage keeps the plan of the command from going on at this name. From format 10 on, a

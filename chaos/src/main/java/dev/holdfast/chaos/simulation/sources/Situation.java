@@ -77,7 +77,7 @@ public enum Situation implements Counted {
       "A slice or another plan separates two new names of one subtree."),
   RETIRED_BY_VOTES(
       "names that lost their address in a retirement by planners of the earlier release",
-      "That release retires by votes, whatever has become of the plan."),
+      "That release retires by the votes of reporting planners, whatever has become of the plan, and a new source takes its votes over."),
   LEFT_BEFORE_UPGRADE(
       "names that stayed after they had left the files",
       "Names that left the files before an upgrade belong to no source."),

@@ -547,6 +547,22 @@ public class RareDeliveriesTest {
     assertThat(world.counts()).containsKey(Situation.RETIRED_BY_VOTES);
   }
 
+  /// The order of seed 131021395.
+  @Test
+  void aNewSourceTakesOverTheVotesAgainstATeamWhoseReportARestoreHasRemoved() {
+    beginWithTwoEarlierTeams();
+    agents.rest();
+    agents.machines.removeLast();
+    judges.backUp();
+    judges.restore();
+    agents.rest();
+
+    agents.machines.getFirst().upgrade();
+    restFor(Operator.RETIREMENT_DELAY.multipliedBy(2));
+
+    assertThat(world.counts()).containsKeys(Situation.RETIRED, Situation.RETIRED_BY_VOTES);
+  }
+
   @Test
   void aNameStaysThatOnlyAnUncertainPlannerHasOffered() {
     Machine machine = publishMail2WhileUncertain();
