@@ -107,7 +107,7 @@ final class BranchJudge {
   }
 
   /// The store has taken these files for a zone, with a plan or without one.
-  void taken(String caller, Snapshot all, DomainName zone) {
+  void taken(String caller, Snapshot all, DomainName zone, boolean isFullClone) {
     Snapshot files = all.in(zone);
     Snapshot head = heads.put(zone, files);
     if (files.equals(head)) {
@@ -122,7 +122,9 @@ final class BranchJudge {
     }
     if (!isAccepted) {
       judgeBranch(caller, files, zone);
-      if (!catchesUp) {
+      if (!catchesUp
+          && !world.exempts(
+              Situation.BACK_TO_DROPPED, head != null && isFullClone && returnsUnnoticed(files, head))) {
         judgeOrder(caller, files, Optional.ofNullable(head), zone);
       }
     }
@@ -137,11 +139,20 @@ final class BranchJudge {
     remember(files, head != null && !files.contains(head.commit()), catchesUp);
   }
 
-  /// Whether a zone that lags goes forward to a commit that the store has never had. A shallow
-  /// clone lists no ancestors, so the store cannot know that its newest commit contains that one.
+  /// Whether a zone that lags goes forward to a commit that the store has never had.
   private boolean catchesUp(Snapshot files, Snapshot head) {
+    return isSuperseded(files.commit()) && isUnknownSuccessor(files, head);
+  }
+
+  /// Whether people have gone back over this commit, and the store has never had it.
+  private boolean returnsUnnoticed(Snapshot files, Snapshot head) {
+    return isNewestBinding && isAbandoned(files.commit()) && isUnknownSuccessor(files, head);
+  }
+
+  /// A shallow clone lists no ancestors, so the store cannot know that a later commit, which it has
+  /// had, contains this one.
+  private boolean isUnknownSuccessor(Snapshot files, Snapshot head) {
     return files.team().order() == Team.Order.SHALLOW_GIT
-        && isSuperseded(files.commit())
         && files.contains(head.commit())
         && taken.stream().noneMatch(it -> it.commit().equals(files.commit()));
   }
@@ -252,6 +263,12 @@ final class BranchJudge {
         && taken.stream()
             .noneMatch(
                 it -> it.equals(files) || (!it.commit().equals(files) && it.contains(files)));
+  }
+
+  /// Whether the store's last commit of `main` is one that a force push has dropped, and the store
+  /// has never had the present tip.
+  boolean hasTakenDroppedCommit(Snapshot tip) {
+    return !taken.contains(tip) && newest.filter(it -> !tip.contains(it)).isPresent();
   }
 
   /// A planner with these files is at rest, or a job with them has ended.

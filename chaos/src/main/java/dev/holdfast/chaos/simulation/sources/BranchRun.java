@@ -302,8 +302,7 @@ final class BranchRun {
     Snapshot tip = repository.tip();
     // A force push has dropped a head, or people have left another production branch incompletely.
     if (!judge.isNew(tip)) {
-      agents.machines.forEach(Machine::pull);
-      operator.accept(tip);
+      pullAllAndAccept(tip);
     }
     someMachine().ifPresentOrElse(Machine::pull, () -> runJob(tip));
     if (lacksZone(tip)) {
@@ -311,11 +310,21 @@ final class BranchRun {
       createLab();
     }
     agents.rest();
+    // A late planner may have offered a dropped commit just before the new one arrived.
+    if (judge.hasTakenDroppedCommit(tip)) {
+      pullAllAndAccept(tip);
+      agents.rest();
+    }
     for (DomainName zone : judges.zonesOf(tip)) {
       List<DomainName> differences = tip.differences(store.state(), zone);
       if (!differences.isEmpty()) {
         throw Property.PROGRESS.broken("the newest files do not arrive", tip, differences);
       }
     }
+  }
+
+  private void pullAllAndAccept(Snapshot tip) {
+    agents.machines.forEach(Machine::pull);
+    operator.accept(tip);
   }
 }

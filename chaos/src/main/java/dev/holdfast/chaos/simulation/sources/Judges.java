@@ -179,6 +179,15 @@ final class Judges {
         .isPresent();
   }
 
+  /// Whether the command comes from a full clone.
+  private static boolean listsAncestors(Command command) {
+    Optional<Offer> offer =
+        command instanceof Command.SealPlan seal
+            ? seal.offer()
+            : Optional.of(((Command.OfferVersions) command).offer());
+    return offer.filter(it -> !it.ancestors().isEmpty()).isPresent();
+  }
+
   private void judgeFiles(
       String caller, Snapshot files, State before, Command command, Outcome outcome) {
     names.called(before, caller, files, command);
@@ -202,7 +211,7 @@ final class Judges {
             .map(SourceZone::zone)
             // An edit that comes in one command with its commit was deployed on top of that commit.
             .sorted(Comparator.comparing(zone -> !files.in(zone).equals(files.commit())))
-            .forEach(zone -> branches.get().taken(caller, files, zone));
+            .forEach(zone -> branches.get().taken(caller, files, zone, listsAncestors(command)));
       }
     } else if (outcome instanceof Outcome.VersionsOffered) {
       movedSince(before).forEach(it -> order.taken(caller, files, it.zone()));

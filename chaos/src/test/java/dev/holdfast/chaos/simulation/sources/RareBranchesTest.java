@@ -286,6 +286,27 @@ public class RareBranchesTest {
     assertThat(JobWithoutSource.refuses(store.state(), skipped, Layout.BRAND)).isTrue();
   }
 
+  /// The order of seed 131029911. Each job has a new clone, which may be shallow or full.
+  @Test
+  void aFullCloneRestoresACommitThatOnlyAShallowCloneHasPassedOver() {
+    Repository shallow = beginShallow();
+    Snapshot start = shallow.tip();
+    commit(shallow, 2);
+    Snapshot skipped = shallow.tip();
+    commit(shallow, 3);
+    deliver(second);
+    agents.machines.remove(second);
+    operator.accept(start);
+    agents.rest();
+    assertThat(live(API)).isEqualTo(address(1));
+
+    for (int job = 0; job < 10; job++) {
+      agents.job(skipped).step();
+    }
+
+    assertThat(world.counts()).containsKey(Situation.BACK_TO_DROPPED);
+  }
+
   private void begin() {
     begin(red);
   }
