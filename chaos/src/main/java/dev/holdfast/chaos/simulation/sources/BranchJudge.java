@@ -124,7 +124,8 @@ final class BranchJudge {
       judgeBranch(caller, files, zone);
       if (!catchesUp
           && !world.exempts(
-              Situation.BACK_TO_DROPPED, head != null && isFullClone && returnsUnnoticed(files, head))) {
+              Situation.BACK_TO_DROPPED,
+              head != null && isFullClone && returnsUnnoticed(files, head))) {
         judgeOrder(caller, files, Optional.ofNullable(head), zone);
       }
     }

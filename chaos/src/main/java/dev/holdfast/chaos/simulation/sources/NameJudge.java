@@ -126,8 +126,8 @@ final class NameJudge {
         || (command instanceof Command.Retire
             && listedAlone.entrySet().stream()
                 .filter(it -> !it.getKey().layout().equals(layout))
-                .anyMatch(
-                    it -> it.getValue().contains(owner) || it.getValue().contains(layout.wildcard)));
+                .anyMatch(it ->
+                    it.getValue().contains(owner) || it.getValue().contains(layout.wildcard)));
   }
 
   /// Whether a stage keeps the plan of the command from going on at this name. From format 10 on, a
