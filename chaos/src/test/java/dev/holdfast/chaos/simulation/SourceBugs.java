@@ -91,6 +91,10 @@ final class SourceBugs {
             "fully applied",
             edit(MOVES, "state.has(Feature.UNDO_BEFORE_FIRST_HEAD)", "false")),
         ScriptedBugs.of(
+            "anAcceptedFirstHeadReplacesWhatAnEarlierPlannerHasWritten",
+            "progress",
+            edit(MOVES, "state.has(Feature.ACCEPTED_FIRST_HEADS)", "false")),
+        ScriptedBugs.of(
             "aFirstHeadIsNotFullyAppliedIfAnEarlierPlannerHasRetiredOneOfItsNames",
             "fully applied",
             edit(MOVES, "PlannersWithoutSource.mayHaveRetired(state, offer, move)", "false")),

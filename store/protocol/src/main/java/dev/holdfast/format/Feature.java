@@ -312,7 +312,11 @@ public enum Feature {
 
   /// The first head of a zone is not fully applied if a rollback or an abort has restored one of
   /// its names after the files were compared.
-  UNDO_BEFORE_FIRST_HEAD(10);
+  UNDO_BEFORE_FIRST_HEAD(10),
+
+  /// A version that an operator has accepted replaces what planners of an earlier release have
+  /// written, also if it becomes the first head of its zone.
+  ACCEPTED_FIRST_HEADS(10);
 
   private final int format;
 

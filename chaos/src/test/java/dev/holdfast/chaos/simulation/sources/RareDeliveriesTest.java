@@ -434,6 +434,29 @@ public class RareDeliveriesTest {
         .isEqualTo(HeadProgress.Extent.PARTLY_PLANNED);
   }
 
+  /// The order of seed 131034255. Only one zone gets the dropped commit as its head.
+  @Test
+  public void anAcceptedFirstHeadReplacesWhatAnEarlierPlannerHasWritten() {
+    begin(GIT, 0);
+    Machine machine = agents.addMachine(red, true);
+    agents.rest();
+    commit("n1", 2);
+    deliver(0);
+    agents.rest();
+    commit("n1", 3);
+    machine.upgrade();
+    pauseBeforeWrite(2);
+    red.forceBack(2);
+    machine.pull();
+    machine.caller().resume();
+    agents.rest();
+
+    operator.accept(red.tip());
+    agents.rest();
+
+    new RestJudge(world, store, judges).judgeArrival(red.tip());
+  }
+
   /// The order of seed 128033943.
   @Test
   public void noPermissionCoversTheDeletionOfANameOfAnUncertainPlanner() {

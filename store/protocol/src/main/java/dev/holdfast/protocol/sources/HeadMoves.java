@@ -337,7 +337,11 @@ public final class HeadMoves {
     if (comparison != VersionComparison.AT_HEAD) {
       replaced.merge(
           head.version().checkout(), comparison == VersionComparison.CHOSEN, Boolean::logicalOr);
-      if (head.accepted().filter(version::isSameAs).isPresent()) {
+      Head former =
+          state.has(Feature.ACCEPTED_FIRST_HEADS)
+              ? state.sources().findOrPlaceholder(offer.source(), zone.zone()).head()
+              : head;
+      if (former.accepted().filter(version::isSameAs).isPresent()) {
         // The operator prefers this version to what planners of an earlier release have written.
         head = head.with(head.progress().mixed(false));
         stored = stored.with(head, change);
