@@ -88,7 +88,7 @@ final class ResolverBugs {
                     "../store/mapping/src/main/java/dev/holdfast/mapping/OverrideAdvice.java",
                     "--plan %s --rule %s --at %s --reason TEXT",
                     "--plan %s --reason TEXT"))
-            .from(68),
+            .from(272),
         Mutation.of(
                 "a planner repeats the names of a waiting atomic plan",
                 List.of("atomicity"),

@@ -291,6 +291,7 @@ public class RareDeliveriesTest {
   public void aPlanOfTheEarlierReleaseEndsTheLivenessOfTheHead() {
     begin(GIT, 1);
     agents.addMachine(red, true);
+    agents.rest();
     commit("n1", 2);
     deliver(1);
     agents.enact();
