@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 
 /// Finds the state from which a read may be answered. For a linearizable read, the leader first
 /// confirms that the state is up to date. A local read only waits for the revision that it asks
-/// for, unless the node has no data. A node that has just joined would otherwise report that no
-/// name exists.
+/// for, unless the node has no data and has never been up to date. A node that has just joined
+/// would otherwise report that no name exists.
 public final class Reads {
 
   /// How often a read that waits for a revision checks the state again. Installing a snapshot
@@ -46,6 +46,7 @@ public final class Reads {
   private final Replica replica;
   private final SharedRounds<Long> confirmations;
   private final RecentChanges changes;
+  private volatile boolean hasBeenUpToDate;
 
   public Reads(Replica replica, Peers peers, RecentChanges changes) {
     this.replica = replica;
@@ -67,8 +68,9 @@ public final class Reads {
             replica.clock().now());
       }
       case CONSISTENCY_LOCAL -> {
+        boolean mayBeEmpty = hasBeenUpToDate;
         ReadState found = local(options, timeout);
-        if (found.state().revision() > 0) {
+        if (mayBeEmpty || found.state().revision() > 0) {
           yield found;
         }
         if (!isConfirmedSoon(timeout)) {
@@ -136,7 +138,13 @@ public final class Reads {
 
   /// The state as soon as it holds everything that was acknowledged before the call.
   public CompletableFuture<Applied> upToDate() {
-    return confirmations.join().thenCompose(replica::awaitApplied);
+    CompletableFuture<Applied> applied = confirmations.join().thenCompose(replica::awaitApplied);
+    return hasBeenUpToDate
+        ? applied
+        : applied.thenApply(it -> {
+          hasBeenUpToDate = true;
+          return it;
+        });
   }
 
   private <T> T confirmed(CompletableFuture<T> confirmation, WaitLimit timeout) {
