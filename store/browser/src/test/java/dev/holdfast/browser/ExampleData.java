@@ -354,7 +354,7 @@ record ExampleData(HoldfastClient client) {
     return RequestHeader.newBuilder().setReason(text).build();
   }
 
-  private static PlannedEndpoint endpoint(String name, String... addresses) {
+  static PlannedEndpoint endpoint(String name, String... addresses) {
     return PlannedEndpoint.newBuilder().setName(name).addRecordSets(set("A", addresses)).build();
   }
 

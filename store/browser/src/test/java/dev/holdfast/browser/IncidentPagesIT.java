@@ -25,6 +25,7 @@ import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.Zone;
 import java.time.Duration;
 import java.time.Instant;
@@ -268,6 +269,32 @@ class IncidentPagesIT {
         .containsText(
             "'holdfast override grant --plan %d --rule never-empty --at api.eu.example.,%s --reason TEXT'"
                 .formatted(plan, WWW));
+  }
+
+  @Test
+  void driftLeavesOutAnOverrideThatAnotherOneIncludes() {
+    enact("the first address", RIGHT, WWW, "api.eu.example.", "app.eu.example.");
+    var guards = SetGuardsRequest.newBuilder().setZone("eu.example.");
+    guards.getSettingsBuilder().setMaxEndpointsChangedPercent(10);
+    client.guards().set(guards.build());
+    client
+        .plans()
+        .submit(
+            OpenPlanRequest.newBuilder()
+                .setPlanner("planner-1")
+                .setSource(PlanSource.PLAN_SOURCE_FILES)
+                .build(),
+            _ ->
+                List.of(
+                    ExampleData.endpoint("api.eu.example.", WRONG),
+                    ExampleData.endpoint("app.eu.example.", WRONG),
+                    PlannedEndpoint.newBuilder().setName(WWW).build()));
+
+    open("drift");
+
+    assertThat(rows("Drifting names")).hasCount(3);
+    assertThat(region(page, "Next steps").locator("li"))
+        .hasText(Pattern.compile("--rule max-endpoints-changed,never-empty --at eu.example.," + WWW));
   }
 
   @Test

@@ -1,8 +1,5 @@
 package dev.holdfast.mapping;
 
-import dev.holdfast.contract.Limits;
-import dev.holdfast.v1.DriftEntry;
-import dev.holdfast.v1.NeededOverride;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,23 +47,6 @@ public final class Advice {
 
   public static Advice of(String template) {
     return new Advice(template);
-  }
-
-  /// The next step that `entries` share. `NAMES` stands for the names of the override that they
-  /// need, and the other placeholders for the name, plan, planner and source of the first entry.
-  public static String forDrift(List<DriftEntry> entries) {
-    DriftEntry entry = entries.getFirst();
-    NeededOverride needed =
-        OverrideAdvice.union(entries.stream().map(DriftEntry::getNeededOverride).toList());
-    return of(entry.getNextStep())
-        .with(
-            "NAMES",
-            nameList(needed.getEndpointsList().stream().limit(Limits.NAMES_PER_CALL).toList()))
-        .with("NAME", entry.getName())
-        .with("PLAN", entry.getGeneration() == 0 ? "" : entry.getGeneration())
-        .with("PLANNER", entry.getPlanner())
-        .with("SOURCE", entry.getSource())
-        .text();
   }
 
   /// The value of an option such as `--at`. Commas separate the names, so a comma within a name is

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.mapping.Advice;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
@@ -60,7 +60,7 @@ final class AdviceJudge {
           "a printed command lifts a refusal that was not shown with it",
           refusal,
           rows.stream().map(DriftEntry::getDetail).toList(),
-          Advice.forDrift(rows));
+          new DriftSteps.Step(rows).text());
     }
     world.count(Situation.LIFTED_AS_SHOWN);
   }

@@ -1,10 +1,10 @@
 package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.v1.DriftEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,7 +56,7 @@ final class Hostmaster {
   }
 
   private void followAdvice() {
-    List<List<DriftEntry>> steps = printed.steps();
+    List<DriftSteps.Step> steps = printed.steps();
     if (!steps.isEmpty()) {
       printed.run(random.pick(steps));
     }

@@ -11,13 +11,13 @@ import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.v1.DriftEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -249,7 +249,7 @@ final class Operator {
 
   /// Runs all commands that the drift prints; returns whether there were any.
   boolean followAllAdvice() {
-    List<List<DriftEntry>> steps = printed.steps();
+    List<DriftSteps.Step> steps = printed.steps();
     steps.forEach(printed::run);
     return !steps.isEmpty();
   }

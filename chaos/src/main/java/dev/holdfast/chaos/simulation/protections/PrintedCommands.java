@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.chaos.simulation.single.Store;
-import dev.holdfast.mapping.Advice;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
@@ -11,11 +11,9 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.refusal.NeededOverrides;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.NeededOverride;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// An operator who reads `holdfast drift`, and runs the `override grant` that it prints for a
@@ -37,19 +35,16 @@ final class PrintedCommands {
     this.commands = commands;
   }
 
-  /// The rows of each such command. The drift prints one for all rows with the same next step.
-  List<List<DriftEntry>> steps() {
-    return judges.drift().stream()
-        .collect(
-            Collectors.groupingBy(DriftEntry::getNextStep, LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .filter(rows -> GRANT.matcher(Advice.forDrift(rows)).find())
+  /// The steps that have such a command.
+  List<DriftSteps.Step> steps() {
+    return DriftSteps.of(judges.drift()).stream()
+        .filter(step -> GRANT.matcher(step.text()).find())
         .toList();
   }
 
-  void run(List<DriftEntry> rows) {
-    MatchResult printed = GRANT.matcher(Advice.forDrift(rows)).results().findFirst().orElseThrow();
+  void run(DriftSteps.Step step) {
+    List<DriftEntry> rows = step.entries();
+    MatchResult printed = GRANT.matcher(step.text()).results().findFirst().orElseThrow();
     world
         .eventLog()
         .log(

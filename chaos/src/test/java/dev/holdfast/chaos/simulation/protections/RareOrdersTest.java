@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.holdfast.chaos.simulation.QuietAgents;
-import dev.holdfast.mapping.Advice;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
@@ -171,7 +171,7 @@ public class RareOrdersTest {
     PrintedCommands printed = new PrintedCommands(run.world, run.store, run.judges, run.operator);
 
     assertThat(printed.steps())
-        .map(Advice::forDrift)
+        .map(DriftSteps.Step::text)
         .filteredOn(step -> step.contains("never-empty"))
         .singleElement(STRING)
         .contains("--at n2.shop.test. ");
@@ -189,7 +189,7 @@ public class RareOrdersTest {
     PrintedCommands printed = new PrintedCommands(run.world, run.store, run.judges, run.operator);
 
     assertThat(printed.steps())
-        .map(Advice::forDrift)
+        .map(DriftSteps.Step::text)
         .satisfiesExactly(
             step -> assertThat(step).contains("max-removal --at n1.shop.test.,n3.shop.test. "),
             step -> assertThat(step).contains("max-removal,velocity --at n2.shop.test. "));

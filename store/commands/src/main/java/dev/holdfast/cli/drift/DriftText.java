@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.mapping.Advice;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.server.reason.ReasonText;
@@ -20,9 +21,7 @@ import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.PlannerState;
 import dev.holdfast.v1.SourceSummary;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -135,17 +134,10 @@ public final class DriftText {
     return table.toString();
   }
 
-  /// Each step is printed once, for the entries that need it.
   private static String nextSteps(List<DriftEntry> entries) {
-    Map<String, List<DriftEntry>> byStep =
-        entries.stream()
-            .collect(
-                Collectors.groupingBy(
-                    DriftEntry::getNextStep, LinkedHashMap::new, Collectors.toList()));
-    return byStep.values().stream()
-        .map(alike ->
-            "  %s: %s"
-                .formatted(ReasonText.why(alike.getFirst().getCause()), Advice.forDrift(alike)))
+    return DriftSteps.of(entries).stream()
+        .map(step ->
+            "  %s: %s".formatted(ReasonText.why(step.entries().getFirst().getCause()), step.text()))
         .collect(Collectors.joining("\n", "Next steps:\n", ""));
   }
 

@@ -7,6 +7,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.mapping.Advice;
+import dev.holdfast.mapping.DriftSteps;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.Merged;
@@ -104,7 +105,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
     // The detail and the override can mention names of other zones.
     String nextStep =
         viewer.seesAll() || !example.hasNeededOverride()
-            ? Advice.forDrift(List.of(example))
+            ? new DriftSteps.Step(List.of(example)).text()
             : Advice.command(
                 "'holdfast drift %s' shows the refusal, and the command that allows the change.",
                 example.getName());

@@ -125,15 +125,31 @@ const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) => [
   version(files) || 'files without a commit or number',
 ];
 
-// One override serves all entries with this step. Commas separate its names, so a comma within a name is written as its DNS escape.
-function withOverride(step = '', entries) {
-  const names = [...new Set(entries.flatMap(entry => entry.neededOverride?.endpoints || []))].sort().map(name => name.replaceAll(',', '\\044'));
-  return step.replace('--at NAMES', () => command`--at ${names.join(',')}`);
+// Each step appears once, unless the override of another step includes its own. The command line has the same rules in DriftSteps.java.
+function nextSteps(entries) {
+  const steps = [...Map.groupBy(entries, entry => entry.nextStep).values()].map(alike => {
+    const all = field => new Set(alike.flatMap(entry => entry.neededOverride?.[field] || []));
+    return { first: alike[0], rules: all('rules'), names: all('endpoints') };
+  });
+  const includes = (step, { first, rules, names }) =>
+    rules.size > 0 &&
+    step.first.generation === first.generation &&
+    step.rules.size > rules.size &&
+    [...rules].every(rule => step.rules.has(rule)) &&
+    [...names].every(name => step.names.has(name));
+  return steps.filter(step => !steps.some(other => includes(other, step)));
+}
+
+// Commas separate the names of an override, so a comma within a name is written as its DNS escape.
+function nextStep({ first: { cause, nextStep: text = '' }, names }) {
+  const list = [...names].sort().map(name => name.replaceAll(',', '\\044'));
+  const filled = text.replace('--at NAMES', () => command`--at ${list.join(',')}`);
+  return li({}, strong({}, why(cause)), ': ', filled);
 }
 
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
   const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);
-  const steps = Map.groupBy(entries, entry => entry.nextStep);
+  const steps = nextSteps(entries);
   return [
     warnings(counts),
     conditionCounts(counts),
@@ -142,14 +158,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
       cut(nextPageToken, `The first ${entries.length} of ${total} are shown. '${command`holdfast drift --limit ${total}`}' lists all.`),
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts)),
     ),
-    steps.size > 0 &&
-      part(
-        'Next steps',
-        ul(
-          {},
-          [...steps].map(([step, alike]) => li({}, strong({}, why(alike[0].cause)), ': ', withOverride(step, alike))),
-        ),
-      ),
+    steps.length > 0 && part('Next steps', ul({}, steps.map(nextStep))),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
     sources.length > 0 && part('Sources', grid('Versions of sources', ['source', 'fully applied in', 'version'], sources.map(source))),
   ];
