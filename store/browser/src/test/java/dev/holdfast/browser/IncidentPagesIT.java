@@ -294,7 +294,8 @@ class IncidentPagesIT {
 
     assertThat(rows("Drifting names")).hasCount(3);
     assertThat(region(page, "Next steps").locator("li"))
-        .hasText(Pattern.compile("--rule max-endpoints-changed,never-empty --at eu.example.," + WWW));
+        .hasText(
+            Pattern.compile("--rule max-endpoints-changed,never-empty --at eu.example.," + WWW));
   }
 
   @Test
