@@ -10,7 +10,10 @@ import dev.holdfast.replica.read.TermService;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -25,8 +28,10 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
-/// Goal: a port closes even while a caller stays connected.
+/// Goal: a port closes even while a caller stays connected, and notices callers that are gone.
 class RaftPortThreadsTest {
 
   private final InetSocketAddress address =
@@ -106,6 +111,44 @@ class RaftPortThreadsTest {
     });
 
     await().atMost(TestTimeouts.WAIT).until(() -> threadsOf("delayed").isEmpty());
+  }
+
+  /// Only a probe reveals that the caller has abandoned its connection during a partition.
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theKernelProbesAnIdleConnectionWithinSeconds() throws Exception {
+    RaftPortThreads portThreads = new RaftPortThreads("n1", Duration.ZERO);
+    Server server = silent(portThreads);
+    callAndStayConnected();
+
+    try {
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .untilAsserted(() ->
+              assertThat(timesToProbe())
+                  .singleElement()
+                  .matches(time -> time.toSeconds() <= 10, "at most 10 s"));
+    } finally {
+      portThreads.close(server::shutdownNow);
+    }
+  }
+
+  /// The keepalive timers of the port's connections. The kernel lists them as type 2, in hundredths
+  /// of a second.
+  private List<Duration> timesToProbe() throws IOException {
+    List<String> sockets = new ArrayList<>();
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      if (Files.exists(table)) {
+        sockets.addAll(Files.readAllLines(table));
+      }
+    }
+    return sockets.stream()
+        .map(line -> line.strip().split(" +"))
+        .filter(fields -> fields[1].endsWith(":%04X".formatted(address.getPort())))
+        .map(fields -> fields[5])
+        .filter(timer -> timer.startsWith("02:"))
+        .map(timer -> Duration.ofMillis(10 * Long.parseLong(timer.substring(3), 16)))
+        .toList();
   }
 
   private static List<String> threadsOf(String node) {
