@@ -292,7 +292,7 @@ class IncidentPagesIT {
 
     open("drift");
 
-    assertThat(rows("Drifting names")).hasCount(3);
+    assertThat(rows("Names").first()).containsText("max-endpoints-changed");
     assertThat(region(page, "Next steps").locator("li"))
         .hasText(
             Pattern.compile("--rule max-endpoints-changed,never-empty --at eu.example.," + WWW));
