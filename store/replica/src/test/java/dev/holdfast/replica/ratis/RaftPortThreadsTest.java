@@ -28,8 +28,6 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /// Goal: a port closes even while a caller stays connected, and notices callers that are gone.
 class RaftPortThreadsTest {
@@ -115,7 +113,6 @@ class RaftPortThreadsTest {
 
   /// Only a probe reveals that the caller has abandoned its connection during a partition.
   @Test
-  @EnabledOnOs(OS.LINUX)
   void theKernelProbesAnIdleConnectionWithinSeconds() throws Exception {
     RaftPortThreads portThreads = new RaftPortThreads("n1", Duration.ZERO);
     Server server = silent(portThreads);
