@@ -37,7 +37,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,6 +98,19 @@ class IncidentPagesIT {
     long plan = data.planAll(reason, address, List.of(names));
     data.enact("", plan);
     return plan;
+  }
+
+  private long submitFiles(PlannedEndpoint... endpoints) {
+    OpenPlanRequest request =
+        OpenPlanRequest.newBuilder()
+            .setPlanner("planner-1")
+            .setSource(PlanSource.PLAN_SOURCE_FILES)
+            .build();
+    return client.plans().submit(request, _ -> List.of(endpoints)).getGeneration();
+  }
+
+  private static PlannedEndpoint deleted(String name) {
+    return PlannedEndpoint.newBuilder().setName(name).build();
   }
 
   private List<String> answer(String name) {
@@ -249,19 +261,7 @@ class IncidentPagesIT {
   @Test
   void driftShowsOneOverrideForTheRefusedNamesOfAPlan() {
     enact("the first address", RIGHT, WWW, "api.eu.example.");
-    long plan =
-        client
-            .plans()
-            .submit(
-                OpenPlanRequest.newBuilder()
-                    .setPlanner("planner-1")
-                    .setSource(PlanSource.PLAN_SOURCE_FILES)
-                    .build(),
-                _ ->
-                    Stream.of("api.eu.example.", WWW)
-                        .map(name -> PlannedEndpoint.newBuilder().setName(name).build())
-                        .toList())
-            .getGeneration();
+    long plan = submitFiles(deleted("api.eu.example."), deleted(WWW));
 
     open("drift");
 
@@ -277,18 +277,10 @@ class IncidentPagesIT {
     var guards = SetGuardsRequest.newBuilder().setZone("eu.example.");
     guards.getSettingsBuilder().setMaxEndpointsChangedPercent(10);
     client.guards().set(guards.build());
-    client
-        .plans()
-        .submit(
-            OpenPlanRequest.newBuilder()
-                .setPlanner("planner-1")
-                .setSource(PlanSource.PLAN_SOURCE_FILES)
-                .build(),
-            _ ->
-                List.of(
-                    ExampleData.endpoint("api.eu.example.", WRONG),
-                    ExampleData.endpoint("app.eu.example.", WRONG),
-                    PlannedEndpoint.newBuilder().setName(WWW).build()));
+    submitFiles(
+        ExampleData.endpoint("api.eu.example.", WRONG),
+        ExampleData.endpoint("app.eu.example.", WRONG),
+        deleted(WWW));
 
     open("drift");
 
