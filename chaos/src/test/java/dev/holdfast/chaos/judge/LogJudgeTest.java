@@ -200,6 +200,22 @@ class LogJudgeTest {
   }
 
   @Test
+  void aSnapshotReplacesTheUncommittedEntriesOfAnotherTerm() {
+    List<NodeLog> logs = store.logs();
+    var entries = logs.getLast().entries();
+    RaftEntry agreed = entries.get(1L);
+    entries.remove(2L);
+
+    entries.put(1L, new RaftEntry(agreed.term() - 1, 1, agreed.command(), agreed.checksum()));
+    assertThat(CommittedLog.of(logs).disagreements()).isEmpty();
+
+    entries.put(1L, new RaftEntry(agreed.term(), 1, agreed.command(), agreed.checksum() + 1));
+    assertThat(CommittedLog.of(logs).disagreements())
+        .as("the leader of a later committed entry has written it, so it was committed")
+        .hasSize(1);
+  }
+
+  @Test
   void aLogWithoutItsBeginningCannotBeJudged() {
     List<NodeLog> logs = store.logs();
     logs.forEach(log -> log.entries().headMap(2L).clear());

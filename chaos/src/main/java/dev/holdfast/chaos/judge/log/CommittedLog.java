@@ -16,7 +16,8 @@ import java.util.TreeMap;
 ///
 /// The log of a node that continued from a snapshot begins later or has a gap, and does not count
 /// for the missing part. A node that is behind may hold entries that no other node has and that
-/// Raft would remove; a node that holds a later entry of the same log may not.
+/// Raft would remove; a node that holds a later entry of the same log may not. A snapshot replaces
+/// such entries too, but they stay in the archive, where they end the part before the gap.
 ///
 /// @param entries with and without commands, by index, from the one after `start`
 public record CommittedLog(
@@ -124,6 +125,9 @@ public record CommittedLog(
       if (other == null) {
         continue;
       }
+      if (differing != null && wasReplacedBySnapshot(differing, log, entry)) {
+        differing = null;
+      }
       if (!other.isSameAs(entry) && differing == null) {
         differing = entry;
       } else if (differing != null && other.isSameAs(entry)) {
@@ -138,6 +142,12 @@ public record CommittedLog(
         return;
       }
     }
+  }
+
+  /// Whether `next` begins the log anew, so that `earlier` may never have been committed. It was
+  /// committed if both have the same term, because one leader has then written both.
+  private static boolean wasReplacedBySnapshot(RaftEntry earlier, NodeLog log, RaftEntry next) {
+    return !log.entries().containsKey(next.index() - 1) && earlier.term() != next.term();
   }
 
   private static String extent(NodeLog log) {
