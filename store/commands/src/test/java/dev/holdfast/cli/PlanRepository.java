@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A git repository with plan files in its directory `zones`.
-record PlanRepository(Path root) {
-  static PlanRepository init(Path root) throws Exception {
+public record PlanRepository(Path root) {
+  public static PlanRepository init(Path root) throws Exception {
     Files.createDirectories(root.resolve("zones"));
     PlanRepository repository = new PlanRepository(root);
     repository.git("init", "-q", "-b", "main");
@@ -40,7 +40,7 @@ record PlanRepository(Path root) {
   }
 
   /// Returns the id as commands show it.
-  String commit(String subject) throws Exception {
+  public String commit(String subject) throws Exception {
     git("add", "-A");
     git("commit", "-q", "--allow-empty", "-m", subject);
     return git("rev-parse", "--short=8", "HEAD");
@@ -51,7 +51,7 @@ record PlanRepository(Path root) {
     return new PlanRepository(root.resolveSibling(name));
   }
 
-  String git(String... arguments) throws Exception {
+  public String git(String... arguments) throws Exception {
     return Program.of(
             Cli.with(
                 new String[] {

@@ -276,18 +276,18 @@ class SourceSubmitIT {
     PlanRepository origin = dns;
     dns.git("checkout", "-qb", "request");
     String request = commit(hosts(2, "www old"));
-    String id = dns.git("rev-parse", "HEAD");
-    dns = PlanRepository.init(directory.resolve("job"));
-    dns.git("remote", "add", "origin", "file://" + origin.root());
-    dns.git("fetch", "-q", "--no-tags", "--depth=1", "origin", id);
-    dns.git("checkout", "-q", "--force", id);
+    dns = fetchedById(origin);
 
     Cli refused = submit("--branch", "main", "--enact");
     assertThat(refused.exitCode()).isOne();
     assertThat(refused.err())
+        .contains("commit %s is not on it at the remote origin".formatted(request));
+    dns.git("update-ref", "refs/remotes/pull/1/merge", "HEAD");
+    assertThat(submit("--branch", "main", "--enact").err())
         .contains(
             "cannot show that commit %s is on it".formatted(request),
             "'git fetch origin refs/heads/main:refs/remotes/origin/main'");
+    dns.git("update-ref", "-d", "refs/remotes/pull/1/merge");
     submit("--enact").succeeded();
     assertThat(live("www")).contains("192.0.2.2");
 
@@ -295,6 +295,23 @@ class SourceSubmitIT {
     dns.git("checkout", "-q", "main");
     commit(hosts(3, "www old"));
     submit("--branch", "main", "--enact").succeeded();
+    assertThat(live("www")).contains("192.0.2.3");
+  }
+
+  @Test
+  void aCommitOfMainThatWasFetchedByItsIdGoesLive() throws Exception {
+    PlanRepository origin = dns;
+    commit(hosts(2, "www old"));
+    dns = fetchedById(origin);
+    assertThat(submit("--branch", "main", "--enact").succeeded().err()).doesNotContain("Warning");
+    assertThat(live("www")).contains("192.0.2.2");
+
+    dns = origin;
+    commit(hosts(3, "www old"));
+    dns = fetchedById(origin);
+    dns.git("remote", "set-url", "origin", directory.resolve("gone").toString());
+    assertThat(submit("--branch", "main", "--enact").succeeded().err())
+        .containsOnlyOnce("counts as on main, but that was not checked");
     assertThat(live("www")).contains("192.0.2.3");
   }
 
@@ -473,7 +490,7 @@ class SourceSubmitIT {
     AtomicBoolean hasPaused = new AtomicBoolean();
     try (HoldfastClient client = cluster.client("job");
         ClusterStore store = new ClusterStore(client);
-        FilesCheckout checkout = FilesCheckout.of(files)) {
+        FilesCheckout checkout = FilesCheckout.of(files, (_, _, _, _) -> false)) {
       var pausing =
           (PlannerStore)
               Proxy.newProxyInstance(
@@ -700,6 +717,16 @@ class SourceSubmitIT {
 
   private String commit(String entries) throws Exception {
     return dns.write(zone, OTHERS + entries).commit("Change the zone");
+  }
+
+  /// The clone of a job that has fetched only the commit that `origin` has checked out.
+  private PlanRepository fetchedById(PlanRepository origin) throws Exception {
+    String id = origin.git("rev-parse", "HEAD");
+    PlanRepository job = PlanRepository.init(directory.resolve(id));
+    job.git("remote", "add", "origin", "file://" + origin.root());
+    job.git("fetch", "-q", "--no-tags", "--depth=1", "origin", id);
+    job.git("checkout", "-q", "--force", id);
+    return job;
   }
 
   private Cli submit(String... options) {

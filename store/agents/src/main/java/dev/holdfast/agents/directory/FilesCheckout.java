@@ -1,5 +1,6 @@
 package dev.holdfast.agents.directory;
 
+import dev.holdfast.agents.git.GitRepository;
 import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
@@ -18,21 +19,31 @@ import java.util.Set;
 /// The commit or number of plan files that were read once, and their history. It keeps their
 /// repository open.
 public final class FilesCheckout implements FilesHistory, AutoCloseable {
+
+  /// Decides for a commit that was fetched without a ref, which may be that of any pull request.
+  public interface Remote {
+    /// @param remote its name in the clone; empty if the clone has none
+    boolean isOnBranch(Path clone, Optional<String> remote, Commit commit, String branch);
+  }
+
+  private final Remote remote;
   private final CheckoutFinder finder;
   private final CheckoutFinder.Found found;
   private final SortedTable<DomainName, DirectoryContents.Zone> zones;
 
   private FilesCheckout(
+      Remote remote,
       CheckoutFinder finder,
       CheckoutFinder.Found found,
       SortedTable<DomainName, DirectoryContents.Zone> zones) {
+    this.remote = remote;
     this.finder = finder;
     this.found = found;
     this.zones = zones;
   }
 
   /// @param directory after its [PlanDirectory#read()] has succeeded
-  public static FilesCheckout of(PlanDirectory directory) throws IOException {
+  public static FilesCheckout of(PlanDirectory directory, Remote remote) throws IOException {
     Map<DomainName, ZoneSnapshot> snapshots = new HashMap<>();
     directory
         .inputs()
@@ -60,7 +71,7 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
                   found.isUnordered() ? CheckoutResult.UNORDERED : checkoutResult,
                   directory.source().path()));
     }
-    return new FilesCheckout(finder, found, withDerived(zones, directory.derivedZones()));
+    return new FilesCheckout(remote, finder, found, withDerived(zones, directory.derivedZones()));
   }
 
   private static SortedTable<DomainName, DirectoryContents.Zone> withDerived(
@@ -119,12 +130,24 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
 
   @Override
   public boolean isOnBranch(Commit own, String branch) {
-    return finder.repository().isOnBranch(own.id(), branch);
+    GitRepository clone = finder.repository();
+    return clone.isOnBranch(own.id(), branch)
+        || (clone.isOnFollowedBranch(own.id(), branch)
+            && remote.isOnBranch(clone.directory().root(), clone.remote(), own, branch));
   }
 
   @Override
   public Optional<String> remoteToFetch(String branch) {
-    return finder.repository().remoteToFetch(branch);
+    GitRepository clone = finder.repository();
+    return clone.hasOnlyOtherBranches(branch)
+        ? Optional.of(clone.remote().orElse("URL"))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> decidingRemote(Commit own, String branch) {
+    GitRepository clone = finder.repository();
+    return clone.remote().filter(_ -> clone.isOnFollowedBranch(own.id(), branch));
   }
 
   @Override

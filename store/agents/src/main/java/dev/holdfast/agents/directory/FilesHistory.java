@@ -45,8 +45,8 @@ public interface FilesHistory {
   }
 
   /// Whether the clone shows that a commit is on a branch, by the rules of
-  /// [dev.holdfast.agents.git.GitRepository#isOnBranch] for a job, and of
-  /// [dev.holdfast.agents.git.GitRepository#isOnFollowedBranch] for a planner. A fetch or a push
+  /// [dev.holdfast.agents.git.GitRepository#isOnBranch] and [FilesCheckout.Remote] for a job, and
+  /// of [dev.holdfast.agents.git.GitRepository#isOnFollowedBranch] for a planner. A fetch or a push
   /// can change the answer although no plan file changes, so a planner asks in each of its steps.
   ///
   /// @throws dev.holdfast.agents.git.UnreadableRepositoryException if the repository gives no
@@ -56,8 +56,13 @@ public interface FilesHistory {
   }
 
   /// The remote from which a job has to fetch a branch before [#isOnBranch] can find a commit on
-  /// it; empty if the clone has the branch.
+  /// it; empty if that method has decided without it.
   default Optional<String> remoteToFetch(String branch) {
+    return Optional.empty();
+  }
+
+  /// The remote that decides [#isOnBranch] for a commit that the clone does not show on the branch.
+  default Optional<String> decidingRemote(Commit own, String branch) {
     return Optional.empty();
   }
 

@@ -218,18 +218,21 @@ public final class GitRepository implements AutoCloseable {
     return tips.remote().isPresent() || read(_ -> references.hasRemoteRefs());
   }
 
-  /// The remote from which to fetch a branch, if `HEAD` is detached and the clone has no ref of
-  /// that branch at all. In a clone without remotes, it is the word `URL`.
-  public Optional<String> remoteToFetch(String branch) {
+  /// Whether `HEAD` is detached, and the clone has remote refs but no ref of this branch.
+  public boolean hasOnlyOtherBranches(String branch) {
     Tips tips = tips(branch);
-    if (tips.remote().isPresent() || tips.local().isPresent() || !checkedOutBranch().isEmpty()) {
-      return Optional.empty();
-    }
+    return tips.remote().isEmpty()
+        && tips.local().isEmpty()
+        && checkedOutBranch().isEmpty()
+        && hasRemoteRefs(tips);
+  }
+
+  /// The name of the remote to fetch from, which is `origin` if the clone has that one.
+  public Optional<String> remote() {
     Set<String> remotes = read(_ -> repository.getRemoteNames());
-    return Optional.of(
-        remotes.contains(Constants.DEFAULT_REMOTE_NAME)
-            ? Constants.DEFAULT_REMOTE_NAME
-            : remotes.stream().sorted().findFirst().orElse("URL"));
+    return remotes.contains(Constants.DEFAULT_REMOTE_NAME)
+        ? Optional.of(Constants.DEFAULT_REMOTE_NAME)
+        : remotes.stream().sorted().findFirst();
   }
 
   private boolean contains(Optional<String> tip, String commit) {

@@ -125,19 +125,30 @@ public record CloneBranches(FilesHistory history, String required, Optional<Bran
           "%s, and the files differ from commit %s. Commit and push the edit, or discard it with 'git restore'"
               .formatted(rule, commit));
     }
+    Optional<String> asked = history.decidingRemote(labelled.commit().get(), required);
+    if (asked.isPresent()) {
+      return Optional.of(
+          "%s, and commit %s is not on it at the remote %s. Merge and push the commit. If that remote is a mirror, update it"
+              .formatted(rule, commit, asked.get()));
+    }
     Optional<String> remote = history.remoteToFetch(required);
     if (remote.isPresent()) {
       return Optional.of(
           "%s, and this clone lacks the branch, so it cannot show that commit %s is on it. "
                   .formatted(rule, commit)
-              + Advice.command(
-                  "Run 'git fetch %s %s' first",
-                  remote.get(), "refs/heads/%1$s:refs/remotes/origin/%1$s".formatted(required)));
+              + fetchAdvice(remote.get(), required));
     }
     return Optional.of(
         "%s, and commit %s is not on it. ".formatted(rule, commit)
             + Advice.command(
                 "Merge and push the commit, or move the clone back with 'git checkout -B %s %s'",
                 required, "origin/" + required));
+  }
+
+  /// The sentence that tells a job how to get a branch into its clone, without its full stop.
+  public static String fetchAdvice(String remote, String branch) {
+    return Advice.command(
+        "Run 'git fetch %s %s' first",
+        remote, "refs/heads/%1$s:refs/remotes/origin/%1$s".formatted(branch));
   }
 }

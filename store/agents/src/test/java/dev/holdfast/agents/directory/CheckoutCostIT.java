@@ -118,7 +118,7 @@ class CheckoutCostIT {
       timed(
           "finding the commit, new JVM",
           () -> {
-            try (FilesCheckout found = FilesCheckout.of(directory)) {
+            try (FilesCheckout found = FilesCheckout.of(directory, (_, _, _, _) -> false)) {
               return found
                   .zones()
                   .values()

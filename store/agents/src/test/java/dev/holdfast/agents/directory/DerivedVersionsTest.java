@@ -55,7 +55,7 @@ class DerivedVersionsTest extends DirectoryFixture {
     });
     PlanDirectory once = PlanDirectory.of(source(plans));
     var _ = once.read();
-    try (FilesCheckout checkout = FilesCheckout.of(once)) {
+    try (FilesCheckout checkout = FilesCheckout.of(once, (_, _, _, _) -> false)) {
       assertThat(FilesCheckoutTest.text(checkout.zones().get(DomainName.of(REVERSE))))
           .isEqualTo(expected);
     }

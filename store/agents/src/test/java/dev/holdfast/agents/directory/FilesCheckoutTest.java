@@ -55,7 +55,7 @@ class FilesCheckoutTest {
   private static List<String> read(PlanSource source) throws IOException {
     PlanDirectory directory = PlanDirectory.of(source);
     assertThat(directory.read().ignored()).noneMatch(it -> it.contains("holdfast.version"));
-    try (FilesCheckout checkout = FilesCheckout.of(directory)) {
+    try (FilesCheckout checkout = FilesCheckout.of(directory, (_, _, _, _) -> false)) {
       return checkout.zones().values().stream().map(FilesCheckoutTest::text).toList();
     }
   }
@@ -246,7 +246,7 @@ class FilesCheckoutTest {
   private static String whyUnversioned(Path plans) throws IOException {
     PlanDirectory directory = PlanDirectory.of(PlanSource.of(plans));
     directory.read();
-    try (FilesCheckout checkout = FilesCheckout.of(directory)) {
+    try (FilesCheckout checkout = FilesCheckout.of(directory, (_, _, _, _) -> false)) {
       assertThat(checkout.zones().values()).map(FilesCheckoutTest::text).containsOnly("no order");
       return checkout.unreadable().orElseThrow();
     }
@@ -300,7 +300,7 @@ class FilesCheckoutTest {
     PlanDirectory directory = PlanDirectory.of(PlanSource.of(origin.plans()));
     directory.read();
     origin.write(A, entry("www", 2)).commit("two");
-    try (FilesCheckout checkout = FilesCheckout.of(directory)) {
+    try (FilesCheckout checkout = FilesCheckout.of(directory, (_, _, _, _) -> false)) {
       assertThat(text(checkout.zones().get(DomainName.of("a.example"))))
           .contains("changed while they were read");
     }

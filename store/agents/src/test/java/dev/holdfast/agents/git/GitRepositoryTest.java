@@ -148,7 +148,7 @@ class GitRepositoryTest {
     try (GitRepository repository = open(job)) {
       String head = repository.head().orElseThrow();
       assertThat(repository.isOnBranch(head, "main")).isFalse();
-      assertThat(repository.remoteToFetch("main")).contains("origin");
+      assertThat(repository.remote()).contains("origin");
       assertThat(repository.isOnFollowedBranch(head, "main")).isTrue();
     }
   }

@@ -129,7 +129,7 @@ public final class DiffPlan extends ClusterCommand implements OutputFormat.WithM
       throw CommandException.usage("--atomic and --override need the number of a plan.");
     }
     PlanSource source = fileOptions.source(path);
-    PlanFileReader reader = new PlanFileReader(client, source);
+    PlanFileReader reader = new PlanFileReader(client, source, console::note);
     PlannedContents files = reader.read();
     FoundSource found = reader.findSource(sourceName, "", reading.message(), console::note);
     if (sourceName.isPresent() && found.membership().isEmpty()) {

@@ -33,14 +33,16 @@ final class PlanFileReader implements Supplier<PlannedContents> {
 
   private final HoldfastClient client;
   private final PlanSource source;
+  private final RemoteBranches remote;
 
   private Optional<Set<DomainName>> zones = Optional.empty();
 
   private Optional<PlanDirectory> directory = Optional.empty();
   private PlannedContents contents = PlannedContents.NONE;
 
-  PlanFileReader(HoldfastClient client, PlanSource source) {
+  PlanFileReader(HoldfastClient client, PlanSource source, Consumer<String> warnings) {
     this.client = client;
+    this.remote = new RemoteBranches(RemoteBranches.TIMEOUT, warnings);
     this.source = source;
   }
 
@@ -69,7 +71,7 @@ final class PlanFileReader implements Supplier<PlannedContents> {
 
   /// The commit or number of the files that were read last. The caller closes it.
   FilesCheckout checkout() throws IOException {
-    return FilesCheckout.of(directory.orElseThrow());
+    return FilesCheckout.of(directory.orElseThrow(), remote);
   }
 
   /// Whether the user has named all files, and not those of one zone.

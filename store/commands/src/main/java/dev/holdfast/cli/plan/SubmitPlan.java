@@ -148,7 +148,7 @@ final class SubmitPlan extends ClusterCommand {
     progress.show("reading " + path);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
     PlanSource source = fileOptions.source(path);
-    PlanFileReader files = new PlanFileReader(client, source);
+    PlanFileReader files = new PlanFileReader(client, source, console::note);
     PlannedContents contents = files.read();
     progress.clear();
     FileNotes.print(contents, console);
