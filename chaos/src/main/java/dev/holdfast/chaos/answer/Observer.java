@@ -21,7 +21,13 @@ public final class Observer implements AutoCloseable {
 
   private final AnswerLog log = new AnswerLog();
   private final Consumer<Observation> seen;
-  private final ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor();
+
+  /// A virtual thread would wait until the busy clients of the same JVM release a carrier thread.
+  /// It would then see few answers, and see a recovery late.
+  private final ExecutorService askers =
+      Executors.newThreadPerTaskExecutor(
+          Thread.ofPlatform().name("dns-observer").daemon().factory());
+
   private final List<Future<?>> asking = new ArrayList<>();
   private final List<Question> questions;
   private final Pace pace;

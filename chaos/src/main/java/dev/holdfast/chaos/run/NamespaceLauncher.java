@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,8 +20,10 @@ final class NamespaceLauncher {
 
   private static final String HEAP = "-Xmx1g";
 
-  /// The second compiler would compete with the nodes for the CPUs.
-  private static final String COMPILER = "-XX:TieredStopAtLevel=1";
+  /// The C2 compiler competes with the nodes for the CPUs, and repays that only in a long run.
+  private static final String WITHOUT_C2 = "-XX:TieredStopAtLevel=1";
+
+  private static final Duration LONG_RUN = Duration.ofHours(1);
 
   /// In a process namespace every run has process id 1, so two runs would use the same performance
   /// data file.
@@ -61,7 +64,10 @@ final class NamespaceLauncher {
         new ArrayList<>(
             JavaCommand.ownOptions(
                 option -> !option.startsWith("-Xmx") && !option.startsWith("-javaagent")));
-    jvm.addAll(List.of(HEAP, COMPILER, WITHOUT_PERFORMANCE_DATA));
+    jvm.addAll(List.of(HEAP, WITHOUT_PERFORMANCE_DATA));
+    if (options.time().compareTo(LONG_RUN) < 0) {
+      jvm.add(WITHOUT_C2);
+    }
     return JavaCommand.of(jvm, RunInNamespaces.class, options.arguments());
   }
 }
