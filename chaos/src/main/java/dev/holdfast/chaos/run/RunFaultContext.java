@@ -41,6 +41,9 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration CALM = Duration.ofSeconds(90);
 
+  /// Clients see a node that has recovered for this long, before the next fault can end it again.
+  private static final Duration AT_WORK = Duration.ofSeconds(1);
+
   /// How long a node may take to be current again after a partition of any length.
   private static final Duration RETURN = Duration.ofSeconds(10);
 
@@ -125,10 +128,14 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
 
   @Override
   public void awaitCalm() throws InterruptedException {
+    if (isCalm()) {
+      return;
+    }
     long deadline = System.nanoTime() + CALM.toNanos();
     while (!isCalm() && System.nanoTime() < deadline) {
       Thread.sleep(POLL_INTERVAL);
     }
+    Thread.sleep(AT_WORK);
   }
 
   @Override

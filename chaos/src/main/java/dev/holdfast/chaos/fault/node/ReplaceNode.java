@@ -23,10 +23,6 @@ public record ReplaceNode() implements Fault {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration PAUSE = Duration.ofMillis(300);
 
-  /// The fault lasts this much longer, so that clients see the new node at work before the next
-  /// fault can end it.
-  private static final Duration FIRST_SERVICE = Duration.ofSeconds(3);
-
   private interface Order {
     void give();
   }
@@ -96,7 +92,6 @@ public record ReplaceNode() implements Fault {
     }
     faultContext.cluster().forget(lost);
     faultContext.addNode(next);
-    Thread.sleep(FIRST_SERVICE);
   }
 
   /// Repeats an order until it succeeds; all of them may be repeated.
