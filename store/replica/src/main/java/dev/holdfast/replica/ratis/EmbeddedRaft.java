@@ -92,6 +92,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     }
     requireSpace();
     ProcessExits.keepToOurselves();
+    MonotonicTimer.install();
     machine.report(observer, removed);
     LogSync sync =
         new LogSync(directory, () -> division.map(RaftServer.Division::getRaftLog), halt);

@@ -74,6 +74,17 @@ final class RatisInternals {
     }
   }
 
+  /// Writes a private field that `type` declares.
+  static void set(Class<?> type, Object target, String name, Object value) {
+    try {
+      Field field = type.getDeclaredField(name);
+      field.setAccessible(true);
+      field.set(target, value);
+    } catch (ReflectiveOperationException e) {
+      throw lacks(type.getSimpleName(), name, e);
+    }
+  }
+
   private static Method method(String type, String name, Class<?>... parameters) {
     try {
       return method(Class.forName("org.apache.ratis.server.impl." + type), name, parameters);
