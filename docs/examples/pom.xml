@@ -17,7 +17,7 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-grpc-api</artifactId>
-      <version>0.6.0-SNAPSHOT</version>
+      <version>0.6.0</version>
     </dependency>
   </dependencies>
 
