@@ -69,7 +69,7 @@ class ClockStepTest {
         cluster.start("n1", config -> config.with(Cluster.NO_ELECTION));
         Instant before = Instant.now();
 
-        // Ratis gives the timeouts to its timers in turn.
+        // Ratis chooses a timer by the number of pending timeouts, so these reach all timers.
         CountDownLatch pending = new CountDownLatch(TimeoutExecutor.MAXIMUM_POOL_SIZE);
         for (int timer = 0; timer < TimeoutExecutor.MAXIMUM_POOL_SIZE; timer++) {
           TimeoutExecutor.getInstance().onTimeout(TIMEOUT, pending::countDown, _ -> {});
